@@ -53,6 +53,8 @@ type UnexpectedAccount struct {
 	Others   []string // further new accounts on the document
 	// Unexplained is set if Printed is a number that need not be an account, and Missing if only earlier invoices show Printed.
 	Unexplained, Missing bool
+	// IsEntered is set if a reviewer has entered Printed, and no page shows it.
+	IsEntered bool
 	// OutOfScope is set if the user's access scope hides the supplier's other accounts.
 	OutOfScope bool
 	// IsRejected is set if the account was rejected as fraud. RejectedID and RejectedName identify the rejected

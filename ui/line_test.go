@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -62,12 +61,6 @@ func TestReview_TheLineBreaksAgainAndAgain(t *testing.T) {
 func TestReview_DecidedIsNotOfferedAgain(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
-	dialogs := chromedp.Events(c.ctx, page.JavascriptDialogOpening) // the page warns who leaves it now
-	go func() {
-		for range dialogs {
-			_, _ = chromedp.Call(c.ctx, page.HandleJavaScriptDialog, page.HandleJavaScriptDialogParams{Accept: true})
-		}
-	}()
 	block := func(urls ...*network.BlockPattern) {
 		t.Helper()
 		if _, err := chromedp.Call(c.ctx, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: urls}); err != nil {

@@ -12,6 +12,8 @@ type TypeRules struct {
 	Proposed     []string
 	CanAdd       bool
 	IsSaved      bool
+	// IsUnsaved reports that the form differs from the stored type.
+	IsUnsaved bool
 	// Tested identifies the rules whose results the rows show, or is empty. Documents counts the tested documents.
 	Tested    string
 	Documents int

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
@@ -28,24 +27,7 @@ func openTab(t *testing.T, limit time.Duration) *tab {
 	t.Helper()
 	browser.Find(t)
 	testenv.Slow(t) // together they would exceed the default timeout of go test
-	b := &tab{t, browser.NewTab(t, limit)}
-	b.leave()
-	return b
-}
-
-// leave says yes to a page that asks whether to leave it: until then it answers nothing else.
-func (b *tab) leave() {
-	dialogs := chromedp.Events(b.ctx, cdppage.JavascriptDialogOpening)
-	go func() {
-		for _, err := range dialogs {
-			if err == nil {
-				_, err = chromedp.Call(b.ctx, cdppage.HandleJavaScriptDialog, cdppage.HandleJavaScriptDialogParams{Accept: true})
-			}
-			if err != nil { // the tab is closed
-				return
-			}
-		}
-	}()
+	return &tab{t, browser.NewTab(t, limit)}
 }
 
 func (b *tab) do(what string, steps ...chromedp.Action[chromedp.Void]) {

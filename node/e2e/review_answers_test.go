@@ -41,10 +41,12 @@ func TestAnswers_AccountAnswerSavesTheScreen(t *testing.T) {
 	id, typed := changed(2), germanIBAN(55)
 	c.open("/review/", id)
 	c.shot("account-question")
+	c.shows(`[data-account] dt`, "On this document")
 	c.enter("iban", typed)
 	c.click(`[value=once]`)
 	c.shows(`[data-ask]`, "your answer was not applied")
 	c.shows(`[data-account] .bad-text`, typed)
+	c.shows(`[data-account] dt`, "Entered by a reviewer")
 	if r := s.processed(id); r.State != doc.StateReview || r.Paid != nil || r.Result.Field("iban").Value != typed {
 		t.Fatalf("the invoice is %s with the account %s and the answer %+v", r.State, r.Result.Field("iban").Value, r.Paid)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
 )
 
@@ -69,6 +70,7 @@ func TestTypePage_EditsRules(t *testing.T) {
 	if got := e.storedType("referral"); len(got.Rules) != 1 || got.Rules[0].Check != "sessions <= 12" {
 		t.Fatalf("after the removal: %v", got.Rules)
 	}
+	e.checkUnsavedRules()
 	e.openPage("/types/referral?tab=fields")
 	e.expect(".folk tbody tr", "Rules", "Deadline", "Current")
 	e.submitForm(".folk tbody tr:nth-child(2) button")
@@ -79,6 +81,29 @@ func TestTypePage_EditsRules(t *testing.T) {
 	e.save()
 	if got := e.storedType("referral"); len(got.Fields) != 6 || len(got.Rules) != 2 || got.DueWithin != "4h" {
 		t.Errorf("after the undo and the editor: %d fields, %v, deadline %q", len(got.Fields), got.Rules, got.DueWithin)
+	}
+}
+
+// checkUnsavedRules changes the only rule of the type referral without saving it, on the tab Rules.
+func (e typeEditor) checkUnsavedRules() {
+	const message = `[data-rule="1"] [name=message]`
+	if n := browser.Prompts(e.ctx); n != 0 {
+		e.t.Errorf("submitting the form has asked %d times", n)
+	}
+	pressEnter := func() {
+		e.enter(message, "Another message.")
+		e.until("the change is marked", `!document.querySelector('[data-unsaved-notice]').hidden && !document.querySelector('[data-saved-notice]')`)
+		e.do("press Enter", chromedp.SendKeys(chromedp.CSS(message), "\r"))
+	}
+	for _, change := range []func(){pressEnter, func() { e.submitForm(`[name=remove][value="1"]`) }} {
+		change()
+		e.expect("[data-rules-unsaved]", "not saved yet")
+		e.do("turn to the page", chromedp.WaitReady(chromedp.CSS(`[data-started]`)), chromedp.Click(chromedp.CSS(`[data-rules] h2`)))
+		e.openPage("/types/referral?tab=rules")
+		e.expect(message, "Too many sessions.")
+		if n, got := browser.Prompts(e.ctx), e.storedType("referral").Rules; n != 1 || len(got) != 1 || got[0].Message != "Too many sessions." {
+			e.t.Errorf("leaving has asked %d times, and the stored rules are %v", n, got)
+		}
 	}
 }
 

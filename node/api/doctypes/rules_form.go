@@ -103,6 +103,7 @@ func (p *TypePage) submitRules(r *api.Request) error {
 	default:
 		isSaved, err = p.testAndSave(r, stored, view, form)
 	}
+	view.IsUnsaved = withEntries(stored, view).Version() != stored.Version()
 	page := ui.TypePage{Tab: ui.TabRules, Rules: view}
 	switch {
 	case isSaved:
@@ -146,9 +147,20 @@ func (p *TypePage) testAndSave(r *api.Request, stored doc.Type, view *ui.TypeRul
 	return err == nil, err
 }
 
+// withEntries returns t with the entries in view, which it does not check.
+func withEntries(t doc.Type, view *ui.TypeRules) doc.Type {
+	t.Rules, t.DueWithin, t.IdentifiedBy = nil, view.DueWithin, view.IdentifiedBy
+	for _, row := range view.Rows {
+		if ruleOf(row) != (doc.Rule{}) {
+			t.Rules = append(t.Rules, ruleOf(row))
+		}
+	}
+	return t
+}
+
 // withFormRules returns t with the rules and the deadline in view. It adds each error to its place in view.
 func withFormRules(r *api.Request, t doc.Type, view *ui.TypeRules) (doc.Type, error) {
-	t.Rules, t.DueWithin = nil, ""
+	t = withEntries(t, view)
 	var invalid error
 	for i, row := range view.Rows {
 		if ruleOf(row) == (doc.Rule{}) {
@@ -157,9 +169,7 @@ func withFormRules(r *api.Request, t doc.Type, view *ui.TypeRules) (doc.Type, er
 		if _, err := compileOne(t, ruleOf(row)); err != nil {
 			view.Rows[i].Error, view.Rows[i].HasFocus, invalid = r.ErrorMessage(err), invalid == nil, err
 		}
-		t.Rules = append(t.Rules, ruleOf(row))
 	}
-	t.DueWithin, t.IdentifiedBy = view.DueWithin, view.IdentifiedBy
 	if _, err := doc.ParseDueWithin(t.DueWithin); err != nil {
 		view.DeadlineError, invalid = r.ErrorMessage(err), err
 	}

@@ -19,7 +19,7 @@ func (h Handlers) addAccountQuestion(ctx context.Context, view *ui.Review, rec d
 	}
 	account := &ui.UnexpectedAccount{
 		Supplier: a.Supplier, Printed: accountGroups(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others,
-		Unexplained: a.Unexplained, Missing: a.Missing, IsRejected: a.RejectedWith != "",
+		Unexplained: a.Unexplained, Missing: a.Missing, IsRejected: a.RejectedWith != "", IsEntered: isEnteredAccount(*rec.Result, a.Account),
 		OutOfScope: !accessscope.FromContext(ctx).CoversType(doc.TypeBooked),
 	}
 	if a.First {

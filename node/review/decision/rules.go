@@ -90,17 +90,25 @@ func indexOfFailure(failures []doc.RuleFailure, id string) int {
 	return slices.IndexFunc(failures, func(f doc.RuleFailure) bool { return f.ID == id })
 }
 
-// overrule records the overrulings that the author of next, which follows prev, requests. It ignores a failure of prev
-// that the author's own correction has changed or ended. Errors: Invalid, Conflict.
+// overrule records the overrulings that the author of next, which follows prev, requests. A request for a failure of prev
+// also covers that rule's failure with the values that the author enters at the same time, and is ignored if these pass.
+// Errors: Invalid, Conflict.
 func overrule(prev doc.Record, next *doc.Record, requests []doc.Overrule) error {
 	for _, request := range requests {
 		request.Reason = strings.Join(strings.Fields(request.Reason), " ")
 		open := next.OpenRuleFailures()
-		switch i := indexOfFailure(open, request.ID); {
+		i := indexOfFailure(open, request.ID)
+		if i < 0 && prev.Result != nil {
+			if seen := indexOfFailure(prev.Result.FailedRules, request.ID); seen >= 0 {
+				i = slices.IndexFunc(open, func(f doc.RuleFailure) bool { return f.Rule == prev.Result.FailedRules[seen].Rule })
+			}
+		}
+		switch {
 		case request.Reason == "" || utf8.RuneCountInString(request.Reason) > MaxOverruleReason:
 			return doc.Errorf(doc.Invalid, "the rule was not overruled: give a reason of at most %d characters", MaxOverruleReason)
 		case i >= 0:
 			s := safeguardsOf(*next)
+			request.ID = open[i].ID
 			s.Overruled = append(s.Overruled, doc.Overruling{Overrule: request, Rule: open[i].Rule, By: next.By, At: next.UpdatedAt})
 			setSafeguards(next, s)
 		case prev.Result == nil || indexOfFailure(slices.Concat(prev.Result.FailedRules, next.Result.FailedRules), request.ID) < 0:

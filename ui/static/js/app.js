@@ -15,10 +15,11 @@ import { startDialogs } from './dialogs.js';
 import { startTarget } from './target.js';
 import { startMany } from './many.js';
 import { startUndo } from './undo.js';
+import { startUnsaved } from './unsaved.js';
 import './page-crop.js';
 
 const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startBackLink, startViewer, startKeys, startTarget, startMany, startUndo };
-for (const start of [startBehindBanner, startSession, startMenus, ...Object.values(parts)]) start();
+for (const start of [startUnsaved, startBehindBanner, startSession, startMenus, ...Object.values(parts)]) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {
   delete document.documentElement.dataset.started;
@@ -34,6 +35,7 @@ if (document.querySelector('[data-limits]')) (await import('./limits.js')).start
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
 if (document.querySelector('[data-type-editor]')) (await import('./type-editor/editor.js')).startTypeEditor();
 if (document.querySelector('[data-type-grid]')) (await import('./grid/type-page.js')).startTypePage();
+if (document.querySelector('[data-period]')) (await import('./retention.js')).startRetention();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
 if (document.querySelector('[data-model-setup]')) (await import('./model-setup.js')).startModelSetup();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();

@@ -22,6 +22,7 @@ export function startCodes() {
     select.name = input.name;
     select.append(new Option(text('js.not_set'), ''), ...options);
     select.value = input.value;
+    select.selectedOptions[0].defaultSelected = true; // to which a cancelled dialog returns
     input.replaceWith(select);
   }
 }

@@ -72,7 +72,9 @@ export function startControls() {
     const button = e.submitter ?? e.target.querySelector('button');
     if (!button) return;
     setTimeout(() => { button.disabled = true; });
-    addEventListener('pageshow', () => { button.disabled = false; }, { once: true });
+    const enable = () => { button.disabled = false; };
+    addEventListener('pageshow', enable, { once: true });
+    document.addEventListener('recto:asked', enable, { once: true }); // the user may stay for another form's changes
   });
   document.addEventListener('toggle', (e) => { if (e.target.open && e.target.dataset.json) showJSON(e.target); }, true);
 }

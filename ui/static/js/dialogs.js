@@ -1,5 +1,7 @@
 // Forms in dialogs. A link to the ID of a "form-dialog" opens it, also from another page. The server sets data-open
 // on a dialog that edits something or shows an error. Without scripts, the dialog is an ordinary card on the page.
+// Cancelling a dialog discards its input.
+import { discardInput } from './unsaved.js';
 
 // dialogAt returns the form dialog that the fragment of a URL on this page names, or null.
 function dialogAt(url) {
@@ -26,13 +28,16 @@ function open(dialog) {
 
 export function startDialogs() {
   document.addEventListener('click', (e) => {
-    e.target.closest('[data-close-dialog]')?.closest('dialog')?.close();
+    const cancelled = e.target.closest('[data-close-dialog]')?.closest('dialog');
+    if (cancelled?.matches('.form-dialog')) discardInput(cancelled);
+    cancelled?.close();
     const link = e.target.closest('a[href*="#"]');
     const dialog = link && dialogAt(link);
     if (!dialog) return;
     e.preventDefault();
     open(dialog);
   });
+  document.addEventListener('cancel', (e) => { if (e.target.matches('.form-dialog')) discardInput(e.target); }, true);
   document.addEventListener('close', (e) => { // so that reloading the page does not open the dialog again
     if (e.target === dialogAt(location)) history.replaceState(null, '', location.pathname + location.search);
   }, true);

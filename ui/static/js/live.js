@@ -4,6 +4,7 @@
 import { hasSession, isSignedOut, onSessionChange, reportUnauthorized } from './session.js';
 import { stageText, stateText, text } from './texts.js';
 import { showTimes } from './times.js';
+import { hasUnsavedForm, wouldLoseInput } from './unsaved.js';
 
 const listeners = new Set();
 const regions = new Map(); // name to the HTML last received, to see what differs
@@ -50,7 +51,7 @@ async function renew() {
 
 // onSessionEnd goes to the sign-in page, unless this page may hold input that would be lost.
 function onSessionEnd(requestedAt, signInPage) {
-  if (document.querySelector('[data-still], dialog[open]')) reportUnauthorized(requestedAt);
+  if (document.querySelector('[data-still], dialog[open]') || wouldLoseInput()) reportUnauthorized(requestedAt);
   else location.assign(signInPage);
 }
 
@@ -90,7 +91,7 @@ function greet(page) {
 // busy says whether a person types something there that must not be lost.
 function busy(region) {
   const at = document.activeElement;
-  if (region.querySelector('dialog[open]')) return true;
+  if (region.querySelector('dialog[open]') || hasUnsavedForm(region)) return true;
   return region.contains(at) && at.matches('input, select, textarea') && at.value !== at.defaultValue;
 }
 

@@ -3,6 +3,7 @@
 import { reportUnauthorized } from './session.js';
 import { text } from './texts.js';
 import { showTimes } from './times.js';
+import { markSaved } from './unsaved.js';
 
 /**
  * @param {HTMLFormElement} form
@@ -44,8 +45,7 @@ async function submit(e) {
   if (isSignedOut) reportUnauthorized(requestedAt);
   else if (!main || !error && !response.ok) showError(form, text('js.network_away'));
   else if (error) showError(form, error.textContent);
-  else if (response.redirected) location.assign(response.url);
-  else showResult(main);
+  else if (response.redirected) { markSaved(form); location.assign(response.url); } else showResult(main);
 }
 
 /** Takes over the submission of the form. */

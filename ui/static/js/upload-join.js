@@ -1,6 +1,7 @@
 // While "These files are one document" is ticked, chosen and dropped files are collected in a list. The user sees and
 // corrects their order there, and then uploads them together.
 import { text } from './texts.js';
+import { askBeforeLeaving } from './unsaved.js';
 
 const names = new Intl.Collator(undefined, { numeric: true, sensitivity: 'base' });
 const stem = (file) => file.name.replace(/\.[^.]*$/, '');
@@ -66,6 +67,6 @@ export function startJoin(upload) {
     render();
     (panel.querySelector(`[data-join-action=up][data-index="${i - 1}"]`) ?? (panel.hidden ? panel.closest('form').querySelector('[data-join]') : order)).focus();
   });
-  addEventListener('beforeunload', (e) => { if (collected.length) e.preventDefault(); });
+  askBeforeLeaving(() => collected.length > 0);
   render();
 }

@@ -3,6 +3,7 @@
 // answer. What is not read yet stays in the tray on the next page, too.
 import { onEvent, progressText } from './live.js';
 import { stateText, text } from './texts.js';
+import { askBeforeLeaving } from './unsaved.js';
 import { collect, startJoin } from './upload-join.js';
 
 const settled = ['review', 'done', 'held', 'failed', 'erased'];
@@ -288,7 +289,7 @@ export function startUpload() {
     if (e.target.closest('[data-tray-fold]')) fold(!tray.classList.contains('folded'));
     if (e.target.closest('[data-tray-close]')) { tray.hidden = true; before.length = 0; keep(); }
   });
-  addEventListener('beforeunload', (e) => { if (sending) { e.preventDefault(); e.returnValue = text('js.leave'); } });
+  askBeforeLeaving(() => Boolean(sending));
   onEvent(hear);
   startJoin(addJoined);
   listenForDrops();

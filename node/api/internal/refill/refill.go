@@ -1,7 +1,8 @@
 // Package refill puts the values of a refused form back into the page that shows the form again.
 //
 // It works on the rendered HTML, so no template or handler has to carry the input, and none can forget a control.
-// Passwords and one-time codes are never sent back.
+// Passwords and one-time codes are never sent back. The form gets the attribute data-unsaved, so that the page asks
+// before it is left.
 package refill
 
 import (
@@ -35,6 +36,7 @@ func (s Submission) Fill(page []byte) ([]byte, bool) {
 		return nil, false
 	}
 	s.fillControls(f)
+	setFlag(f.node, "data-unsaved", true)
 	reveal(root, f)
 	return render(root)
 }
@@ -51,6 +53,7 @@ func (s Submission) FillWithError(page []byte, address, message string) ([]byte,
 		return nil, false
 	}
 	s.fillControls(f)
+	setFlag(f.node, "data-unsaved", true)
 	// Without data-still, the page's next live update would remove the input and the error.
 	notice := newElement("p", message, "class", "notice bad", "role", "alert", "data-reload", address, "data-still", "")
 	f.node.Parent.InsertBefore(notice, f.node)

@@ -36,7 +36,7 @@ var shared struct {
 }
 
 // NewTab opens a tab that shares no cookies, storage or cache with other tabs. The tab closes when the test ends, or
-// after limit. The package's TestMain must call Close.
+// after limit. It accepts the prompt of a page that asks before it is left. The package's TestMain must call Close.
 func NewTab(t testing.TB, limit time.Duration) context.Context {
 	t.Helper()
 	ctx, err := startShared(Find(t))
@@ -49,7 +49,7 @@ func NewTab(t testing.TB, limit time.Duration) context.Context {
 	if err := chromedp.Do(ctx); err != nil {
 		t.Fatalf("open a tab: %v", err)
 	}
-	return ctx
+	return acceptPrompts(ctx)
 }
 
 // Close ends the browser, if a test has started it, and removes its files.

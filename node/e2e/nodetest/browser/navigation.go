@@ -29,8 +29,8 @@ func (n *navigation) handle(event any) {
 		if n.ended == nil && e.Disposition == page.ClientNavigationDispositionCurrentTab {
 			n.ended = make(chan struct{})
 		}
-	// A download ends without a new page, and a dialog leaves the decision to the test.
-	case *page.EventFrameNavigated, *page.EventNavigatedWithinDocument, *page.EventFrameStoppedLoading, *page.EventJavascriptDialogOpening:
+	// A download ends without a new page.
+	case *page.EventFrameNavigated, *page.EventNavigatedWithinDocument, *page.EventFrameStoppedLoading:
 		if n.ended != nil {
 			close(n.ended)
 			n.ended = nil

@@ -4,6 +4,7 @@ import { notation, read, show, splitUnit } from '../review/values.js';
 import { reportUnauthorized } from '../session.js';
 import { text } from '../texts.js';
 import { how as language } from '../times.js';
+import { askBeforeLeaving } from '../unsaved.js';
 import { rowOf } from './grid.js';
 import { outline } from './pane.js';
 import { refreshRows } from './refresh.js';
@@ -157,5 +158,5 @@ export function startCorrecting(finish) {
     if (e.key === 'Escape' && !saving) edit = null;
     finish();
   });
-  addEventListener('beforeunload', (e) => { if (isEdited()) e.preventDefault(); });
+  askBeforeLeaving(isEdited);
 }

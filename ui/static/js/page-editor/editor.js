@@ -6,6 +6,7 @@ import { carryLater, later, parseFilter } from '../review/way.js';
 import { text } from '../texts.js';
 import { showTimes } from '../times.js';
 import { remember } from '../undo.js';
+import { askBeforeLeaving } from '../unsaved.js';
 import { startDragging } from './drag.js';
 import {
   beginBox, currentOf, describe, dropBox, moveBeside, moveBy, moveTo, nameOf, select, selectionOf, showNumbers, snapshot, thumbOf, tilesOf,
@@ -290,6 +291,6 @@ export function startPageEditor() {
     e.preventDefault();
     submit(e.submitter?.getAttribute('formaction') ?? form.getAttribute('action'), e.submitter?.name, e.submitter?.value);
   });
-  addEventListener('beforeunload', (e) => { if (undoSteps.length && !leaving) e.preventDefault(); });
+  askBeforeLeaving(() => undoSteps.length > 0 && !leaving);
   thumbOf(currentOf(form)).focus({ preventScroll: Boolean(find('[data-orders][open], [data-problem]')) });
 }

@@ -17,6 +17,21 @@ function cell(value, head) {
 }
 
 /**
+ * Fills the table of a dialog that compares stored values with the reviewer's.
+ * @param {HTMLDialogElement} dialog
+ * @param {string[][]} lines each has a title and the two contents
+ */
+export function showComparison(dialog, lines) {
+  const [, ...heads] = dialog.querySelectorAll('thead th');
+  dialog.querySelector('tbody').replaceChildren(...lines.map(([title, ...contents]) => {
+    const line = document.createElement('tr');
+    const head = Object.assign(document.createElement('th'), { scope: 'row', textContent: title });
+    line.append(head, ...contents.map((content, i) => cell(content, heads[i])));
+    return line;
+  }));
+}
+
+/**
  * Shows a decision that met a conflict, and carries out the reviewer's choice.
  * @param {Object} entry the decision in the outbox
  * @param {string} reason the node's error message
@@ -55,7 +70,7 @@ export async function showRefusal(entry, reason) {
 const authorOf = (record) => record.by.replace(/^\w+:/, '');
 
 // showModal shows a dialog, and returns the value of the button that closed it.
-async function showModal(dialog) {
+export async function showModal(dialog) {
   const closed = whenClosed(dialog);
   dialog.returnValue = '';
   dialog.showModal();
@@ -78,6 +93,7 @@ async function offerReopening(entry, now) {
     method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ revision: now.revision, once: outbox.name() }),
   }).catch(() => null);
   if (!answer?.ok) return text('js.not_reopened', entry.name, (await answer?.json().catch(() => null))?.error?.message ?? text('js.network_away'));
+  await drafts.putBack(entry, (await answer.json().catch(() => null))?.revision);
   const desk = document.querySelector('[data-desk]');
   if ('stay' in desk.dataset) return ''; // the page shows the document's new state
   await queue.again(entry.id, wishOf(desk));
@@ -106,13 +122,7 @@ async function choose(conflict) {
   const { entry, now } = conflict;
   const dialog = document.querySelector('[data-both]');
   dialog.querySelector('h2').textContent = text('js.both', authorOf(now), entry.name);
-  const [, ...heads] = dialog.querySelectorAll('thead th');
-  dialog.querySelector('tbody').replaceChildren(...listDifferences(conflict).map(([title, ...contents]) => {
-    const line = document.createElement('tr');
-    const head = Object.assign(document.createElement('th'), { scope: 'row', textContent: title });
-    line.append(head, ...contents.map((content, i) => cell(content, heads[i])));
-    return line;
-  }));
+  showComparison(dialog, listDifferences(conflict));
   const isEditable = ['review', 'done', 'held'].includes(now.state);
   const offer = canResend(conflict) ? 'mine' : 'again';
   for (const part of dialog.querySelectorAll('[data-offer]')) part.hidden = !isEditable || part.dataset.offer !== offer;
@@ -123,7 +133,7 @@ async function choose(conflict) {
     remember({ id: entry.id, path: entry.path, revision: now.revision + 1, wish: wishOf(desk) });
     await outbox.add({ ...entry, body: { ...rebase(conflict), once: outbox.name() } });
   }
-  if (choice === 'again' || !isEditable) await drafts.putBack(entry);
+  if (choice === 'again' || !isEditable) await drafts.putBack(entry, choice === 'again' ? now.revision : undefined);
   if (choice !== 'again' || 'stay' in desk.dataset) return '';
   await queue.again(entry.id, wishOf(desk));
   return text('js.conflict_returns', entry.name);

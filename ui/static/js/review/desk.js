@@ -3,6 +3,7 @@
 import { text } from '../texts.js';
 import { onEvent } from '../live.js';
 import { isSignedOut, onSessionChange } from '../session.js';
+import { askBeforeLeaving } from '../unsaved.js';
 import { openDocument, takeMessage } from '../viewer.js';
 import { toggleArea } from './areas.js';
 import { answerOf, ends, markEditedQuestions } from './before.js';
@@ -29,6 +30,7 @@ import { letGo, pendingValue, startPointing } from './point.js';
 import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
+import { draftToResume, showDraftNotice } from './resume.js';
 import { another, changed, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
 import { chipOfValue, overrules } from './rules.js';
 import { clearSelection } from './selection.js';
@@ -43,6 +45,7 @@ let acted = 0; // when the key or click came that decided
 let heard = Promise.resolve(); // what came back from the node is dealt with, one after the other
 let applied = false; // the node has stored the last decision on this document
 let outcome = null; // the node's response to that decision
+const refused = new Set(); // the documents whose last decision the node has refused
 
 const checks = () => [...desk.querySelectorAll('[data-check]')];
 const approve = () => desk.querySelector('[data-approve]');
@@ -51,9 +54,12 @@ const stays = () => 'stay' in desk.dataset; // opened outside the review queue
 const waits = () => desk.classList.contains('waits');
 
 // note keeps what was done in the browser, at once: the next key may be a reload.
-function note() { updatePreview(desk); showChoices(desk); markEditedQuestions(desk); showMethod(desk); drafts.save(desk); return true; }
+function note() { updatePreview(desk); showChoices(desk); markEditedQuestions(desk); showMethod(desk); drafts.save(desk); showSaved(); return true; }
 
-function say(what) { desk.querySelector('[data-saved]').textContent = what; }
+function say(what) {
+  const status = desk.querySelector('[data-saved]');
+  if (status.textContent !== what) status.textContent = what; // a screen reader would repeat it
+}
 const ask = (what) => sayAt(desk, what);
 
 const patience = 2000; // ms in which a decision reaches the node as a rule
@@ -64,9 +70,12 @@ function showSaved() {
   const rest = outbox.pending().length > n;
   clearTimeout(look);
   if (rest) look = setTimeout(showSaved, patience);
-  const idle = stays() ? '' : text('js.saved');
+  const isDraft = 'drafted' in desk.dataset && !('decidedNow' in desk.dataset);
+  let idle = stays() ? '' : text('js.saved');
+  if (isDraft) idle = text('js.draft');
+  if (refused.size) idle = text(refused.size === 1 ? 'js.refused_one' : 'js.refused_other', refused.size);
   say(n ? text(n === 1 ? 'js.unsent_one' : 'js.unsent_other', n) : isSignedOut() ? text('js.signed_out') : rest ? text('js.saving') : idle);
-  desk.querySelector('[data-saved]').classList.toggle('unsent', n > 0 || isSignedOut());
+  desk.querySelector('[data-saved]').classList.toggle('unsent', n > 0 || refused.size > 0 || isSignedOut());
   desk.querySelector('[data-signed-out]').hidden = !isSignedOut();
   desk.querySelector('[data-undo]').hidden = stays() || !lastOne();
 }
@@ -141,8 +150,8 @@ async function decide(path, body, { label, mayStay } = {}) {
   entry.needsColleague = desk.querySelector('[data-elsewhere]') !== null;
   entry.isAwaited = Boolean(mayStay);
   remember({ id, path, revision: Number(revision) + 1, wish: wishOf(desk) });
-  const was = desk;
-  const kept = outbox.add(entry).then(() => drafts.forget(was));
+  refused.delete(id);
+  const kept = outbox.add(entry).then(() => drafts.handOver(entry));
   await (stays() || mayStay ? showOutcome(kept) : goNext());
   await kept;
 }
@@ -183,6 +192,7 @@ async function showOutcome(stored) {
   if (message.hidden) { openDocument(desk.dataset.doc, applied); return; }
   desk.classList.remove('waits');
   delete desk.dataset.decidedNow;
+  showSaved();
 }
 
 // showAgain shows the latest revision of the open document, which still needs its reviewer, with a message.
@@ -285,10 +295,13 @@ function followModel(isOutdated) {
     const wasClaimed = claims.wanted();
     fresh.dataset.left = desk.dataset.left;
     fresh.querySelector('[data-left-count]')?.replaceWith(desk.querySelector('[data-left-count]'));
+    const showsDraft = !desk.querySelector('[data-draft]').hidden;
     activate(fresh);
+    if (showsDraft) showDraftNotice(fresh);
     if (wasClaimed) claims.edited();
     showChoices(desk);
     drafts.save(desk);
+    showSaved();
     document.dispatchEvent(new CustomEvent('recto:swapped', { detail: { region: 'desk' } }));
   }, isOutdated);
 }
@@ -308,14 +321,33 @@ async function begin() {
   requestAnimationFrame(() => document.activeElement.dispatchEvent(new FocusEvent('focusin', { bubbles: true })));
   if (!stays()) queue.fill(desk.dataset.doc, wishOf(desk));
   const [focused, lastAction] = [document.activeElement, acted];
-  const draft = await drafts.before(now);
-  if (!draft || now.dataset.doc !== desk.dataset.doc) return;
+  const resumed = await draftToResume(now, () => now.dataset.doc === desk.dataset.doc && !('decidedNow' in desk.dataset));
+  if (!resumed) return;
   const hasBegun = document.activeElement !== focused || acted !== lastAction; // the browser's storage can take seconds
   const editor = document.activeElement.closest('[data-dock]');
-  drafts.restore(desk, draft);
+  drafts.restore(desk, resumed.draft, resumed.unchangedTables);
+  showDraftNotice(desk);
   if (editor && document.activeElement === document.body) grid.open(desk, editor.dataset.dock); // the draft has replaced the focused row
   note();
   if (!hasBegun) start();
+}
+
+// discardDraft drops the entries on the screen, and then opens address, or else the document again.
+async function discardDraft(address) {
+  if (waits()) return;
+  desk.classList.add('waits');
+  refused.delete(desk.dataset.doc);
+  await drafts.forget(desk);
+  if (address) location.assign(address);
+  else if (stays()) location.reload();
+  else await showAgain('');
+}
+
+// hasUnsaved reports whether the screen has entries, ticks or notes that no decision has sent.
+function hasUnsaved() {
+  if (!desk.isConnected || waits() || 'decidedNow' in desk.dataset) return false;
+  const answers = [...desk.querySelectorAll('.before input, [data-hold] input')];
+  return drafts.hasEntries(drafts.snapshot(desk)) || answers.some((input) => input.checked !== input.defaultChecked || (input.type === 'text' && input.value !== input.defaultValue));
 }
 
 // takeReading turns a value to one of its alternatives, from which the arrow keys then continue.
@@ -420,6 +452,7 @@ function onSubmit(e) {
 function onInput(e) {
   const loose = e.target.closest('[data-loose]');
   if (loose) { loose.dataset.seen = ''; ask(''); note(); }
+  if (e.target.matches('[data-overrule]')) note();
   const at = e.target.matches('[data-entry]') && rowAt(e.target);
   if (!at) return;
   ask('');
@@ -452,6 +485,9 @@ function onClick(e) {
   if (method) { chooseMethod(desk, method.ariaPressed === 'true' ? '' : method.dataset.method); claims.edited(); note(); focus(wording); }
   if (e.target.closest('[data-toggle-area]') && e.detail < 2) toggleArea(desk, e.target.closest('[data-area]')); // a double click would undo the choice
   if (e.target.closest('[data-undo]')) takeBack(say);
+  if (e.target.closest('[data-discard-draft]')) discardDraft();
+  const cancel = e.target.closest('[data-desk] a[data-cancel]');
+  if (cancel) { e.preventDefault(); discardDraft(cancel.href); }
   if (e.target.closest('[data-open-table]')) toggleTable(e.target.closest('[data-table]'));
   if (e.target.closest('[data-close-table]')) toggleTable();
 }
@@ -469,6 +505,7 @@ function hasOpenQuestion(record) {
 
 // hear takes what became of a decision.
 async function hear(news) {
+  if (news?.ok === false && news.status !== 409) refused.add(news.entry.id);
   showSaved();
   if (!news) return;
   const isShown = news.entry?.id === desk.dataset.doc;
@@ -523,7 +560,7 @@ export function startDesk() {
   document.addEventListener('focusin', (e) => e.target.closest?.('.sure-row')?.classList.add('visited'));
   document.addEventListener('click', onClick);
   document.addEventListener('recto:outdated', () => followModel(true));
-  addEventListener('beforeunload', (e) => { if (outbox.pending().length) { e.preventDefault(); e.returnValue = text('js.unsent_leave'); } });
+  askBeforeLeaving(() => outbox.pending().length > 0 || hasUnsaved());
   addEventListener('pagehide', () => { if (!stays() || claims.wanted()) queue.leave(desk.dataset.doc); });
   for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, claims.edited);
   for (const kind of ['keydown', 'pointerdown', 'pointermove', 'wheel']) document.addEventListener(kind, claims.busy, { passive: true });

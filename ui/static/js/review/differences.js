@@ -45,7 +45,7 @@ const isChangedByMe = ({ entry: { body } }, name) => name in { ...valuesIn(body)
  * @param {string} name
  * @returns {boolean}
  */
-function isChangedByThem({ seen, now }, name) {
+export function isChangedByThem({ seen, now }, name) {
   const contentOf = (record) => JSON.stringify([valuesOf(record, name), tableOf(record, name)]);
   return contentOf(seen) !== contentOf(now);
 }

@@ -1,9 +1,10 @@
-// What is typed on a document, kept until it is decided: after a reload one goes on
-// where one was.
+// A draft holds one user's entries on one revision of a document. The browser keeps it until the user decides on the
+// document or discards the draft. resume.js shows it again.
 import { amountRoles, restoreRoles } from './calculation.js';
 import { keep, kept } from './outbox.js';
 import { another, changed, entryOf, mark, placeOf, put, replaceExtracted, rowsOf, storedValue } from './rows.js';
 import { restoreTables, snapshotTables } from './grid.js';
+import { restoreReasons, typedReasons } from './rules.js';
 
 // snapshot gives all that a person has done on a desk.
 export function snapshot(desk) {
@@ -14,9 +15,27 @@ export function snapshot(desk) {
       previewed: row.dataset.was === storedValue(row) ? undefined : row.dataset.was,
     })),
     roles: amountRoles(desk),
+    hasNewRole: [...desk.querySelectorAll('[data-loose] input:checked')].some((choice) => !choice.defaultChecked),
     tables: snapshotTables(desk),
+    reasons: typedReasons(desk),
   };
 }
+
+/**
+ * Returns the names of the fields and tables that a draft edits.
+ * @param {Object} draft
+ * @returns {string[]}
+ */
+export function editedNames(draft) {
+  return [...new Set([...draft.rows.filter((row) => row.changed), ...draft.tables ?? []].map(({ name }) => name))];
+}
+
+/**
+ * Reports whether a draft has entries. Values that were only confirmed are none.
+ * @param {Object} draft
+ * @returns {boolean}
+ */
+export const hasEntries = (draft) => editedNames(draft).length > 0 || draft.reasons?.length > 0 || Boolean(draft.hasNewRole);
 
 // restore puts a snapshot back, except where the reviewer has typed since the page loaded. From a snapshot of an older
 // revision it restores the edits, and the confirmation of values that are still the same. unchangedTables names the
@@ -27,6 +46,7 @@ export function restore(desk, draft, unchangedTables = []) {
   restoreValues(desk, draft.rows);
   restoreRoles(desk, draft.roles ?? []);
   restoreTables(desk, draft.tables ?? [], (name) => same || unchangedTables.includes(name));
+  restoreReasons(desk, draft.reasons ?? []);
 }
 
 // restoreRows restores the values of a draft of the revision on the screen.
@@ -64,7 +84,36 @@ function carryOverRows(desk, rows) {
 }
 
 const key = (desk) => `${desk.dataset.user}/${desk.dataset.doc}`;
-export const save = (desk) => keep(key(desk), snapshot(desk));
 export const forget = (desk) => keep(key(desk), null);
 export const before = (desk) => kept(key(desk));
-export const putBack = (entry) => keep(`${entry.user}/${entry.id}`, entry.draft);
+
+/**
+ * Stores the entries on a review form as its draft, and records in data-drafted whether there are any.
+ * @param {HTMLElement} desk
+ * @param {number} [acceptedRevision] a later revision that the reviewer has made
+ * @returns {Promise<void>}
+ */
+export function save(desk, acceptedRevision) {
+  const draft = snapshot(desk);
+  desk.toggleAttribute('data-drafted', hasEntries(draft));
+  return keep(key(desk), { ...draft, acceptedRevision });
+}
+
+/**
+ * Ends the draft of a decision that is being sent. Only an approval stores the reasons for overruling rules, so they
+ * remain after an answer or an assignment.
+ * @param {Object} entry the decision in the outbox
+ * @returns {Promise<void>}
+ */
+export function handOver({ user, id, path, draft: { revision, reasons } }) {
+  const keepsReasons = reasons.length > 0 && path !== 'review' && path !== 'reject';
+  return keep(`${user}/${id}`, keepsReasons ? { revision, rows: [], reasons } : null);
+}
+
+/**
+ * Keeps the entries of a decision that was not applied.
+ * @param {Object} entry the decision in the outbox
+ * @param {number} [acceptedRevision] a later revision, with which the reviewer has already compared the entries
+ * @returns {Promise<void>}
+ */
+export const putBack = (entry, acceptedRevision) => keep(`${entry.user}/${entry.id}`, { ...entry.draft, acceptedRevision });

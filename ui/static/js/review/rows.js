@@ -169,6 +169,24 @@ export const valueOf = (row) => parse(row, entryOf(row).value);
 export const placeOf = (row) => stateOf(row).place;
 export const changed = (row) => valueOf(row) !== row.dataset.was || hasNewUnit(row);
 
+// describeIdentifier says how the node will store a typed identifier, unless that is exactly as typed. It follows
+// CanonicalIdentifier in Go.
+function describeIdentifier(row) {
+  const typed = entryOf(row).value.trim();
+  if (typed === '' || typed === stateOf(row).shown) return '';
+  const bare = changed(row) ? valueOf(row).normalize('NFKC').replace(/^[.,:;#*"'|<>=]+|[.,:;#*"'|<>=]+$/g, '').replace(/^\((.*)\)$/, '$1') : row.dataset.was;
+  if (changed(row) && bare !== bare.toUpperCase()) return text('js.stored_as_printed', bare.toUpperCase(), bare);
+  return bare === typed ? '' : text('js.stored_as', bare);
+}
+
+// describeValue says what the text in a row is taken for.
+function describeValue(row, value) {
+  const { kind } = row.dataset;
+  if (value === null) return text(`js.form_${kind}`);
+  if (kind === 'identifier' && entryOf(row).matches('input')) return describeIdentifier(row);
+  return value && changed(row) ? withUnit(spell(kind, value, how), typedUnit(row)) : '';
+}
+
 // mark shows what a row's value is taken for.
 export function mark(row) {
   const value = valueOf(row);
@@ -185,7 +203,7 @@ export function mark(row) {
   const line = row.querySelector('[data-understood]');
   if (!line) return; // a cell of a table
   showPassage(row, value, Boolean(placeOf(row)));
-  const spoken = refused ? text(`js.form_${row.dataset.kind}`) : value && changed(row) ? withUnit(spell(row.dataset.kind, value, how), typedUnit(row)) : '';
+  const spoken = describeValue(row, value);
   line.hidden = spoken === '' || (spoken === entry.value && !refused);
   line.textContent = spoken;
 }

@@ -9,6 +9,16 @@ export function overrules(desk) {
   return reasonsOf(desk).map((input) => ({ id: input.dataset.overrule, reason: input.value.trim() })).filter(({ reason }) => reason);
 }
 
+// ruleOf identifies the rule of an input for a reason. The ID of its failure would change with the values.
+const ruleOf = (input) => input.closest('[data-rule]').querySelector('h2').textContent;
+
+// typedReasons returns the entered reasons for a draft, and restoreReasons enters them again.
+export const typedReasons = (desk) => reasonsOf(desk).filter((input) => input.value.trim()).map((input) => [ruleOf(input), input.value]);
+export function restoreReasons(desk, reasons) {
+  const byRule = new Map(reasons);
+  for (const input of reasonsOf(desk)) input.value ||= byRule.get(ruleOf(input)) ?? '';
+}
+
 // openRule returns the empty input for the reason of the first rule whose values are unchanged. The server checks changed values.
 export function openRule(desk) {
   const corrected = (field) => rowsOf(desk).some((row) => row.dataset.item === field && changed(row))

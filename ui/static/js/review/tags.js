@@ -1,6 +1,7 @@
 // Adding and removing tags while a document is being edited, without leaving the page.
 import { text } from '../texts.js';
 import { remember } from '../undo.js';
+import * as drafts from './drafts.js';
 import { name } from './outbox.js';
 import { wishOf } from './way.js';
 
@@ -23,6 +24,7 @@ async function updateTags(desk, change, ask) {
   // An approval must not name a revision that includes a language model's answer, unless the screen shows that answer.
   if (said.revision > Number(desk.dataset.revision) + 1) document.dispatchEvent(new CustomEvent('recto:outdated'));
   else desk.dataset.revision = desk.elements.revision.value = said.revision;
+  drafts.save(desk); // the draft now belongs to this revision
   const shown = desk.querySelector('[data-tags]');
   shown.replaceChildren(...(said.tags ?? []).map((tag) => chipFor(desk, tag)));
   shown.hidden = !said.tags?.length;

@@ -1,6 +1,7 @@
 // "This is a …": a document is read as another type, at once, and stays on the desk.
 import { text } from '../texts.js';
 import { remember } from '../undo.js';
+import * as drafts from './drafts.js';
 import { name } from './outbox.js';
 import { load } from './queue.js';
 import { wishOf } from './way.js';
@@ -37,7 +38,11 @@ export async function retype(desk, { ask, show }) {
     method: 'POST', headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ type: choice(desk).value, seen: [], revision: Number(revision), once: name() }),
   }).catch(() => null);
-  if (answer?.ok) remember({ id, revision: (await answer.clone().json()).revision, wish: wishOf(desk) });
+  if (answer?.ok) {
+    const stored = await answer.clone().json();
+    remember({ id, revision: stored.revision, wish: wishOf(desk) });
+    await drafts.save(desk, stored.revision);
+  }
   if (answer?.ok && 'stay' in desk.dataset) { location.reload(); return; }
   const found = answer?.ok ? await load(id, wishOf(desk)).catch(() => null) : null;
   desk.classList.remove('waits');

@@ -1,6 +1,7 @@
 // The page on which a document type is tried, created and edited. The server converts and renders the draft.
 import { placeOf, rowOf, startGrid } from '../grid/grid.js';
 import { text } from '../texts.js';
+import { askBeforeLeaving } from '../unsaved.js';
 import { add as uploadFiles } from '../upload.js';
 import { chosen, files, gridRows, requestBody, showGrid } from './documents.js';
 import { storedPlaces, teachingClicks, untilRead, uploaded, warnAboutLostClicks } from './examples.js';
@@ -417,7 +418,7 @@ export function startTypeEditor() {
   });
   addEventListener('focus', refreshModel);
   document.addEventListener('visibilitychange', refreshModel);
-  addEventListener('beforeunload', (e) => { if (isStoringClicks || (isUnsaved && byId('save'))) e.preventDefault(); });
+  askBeforeLeaving(() => isStoringClicks || (isUnsaved && byId('save') !== null));
   startPages(editor, handleValueClick);
   showUpdate(null, false);
   const isPending = () => 'pending' in part('update').dataset; // a save may bring a newer count first
