@@ -20,7 +20,16 @@ type ReferenceLists struct {
 type ReferenceImport struct {
 	reflist.Import
 	Name, File string
-	Upload     string // ID of the staged file
+	Upload     string          // ID of the staged file
+	Formats    reflist.Formats // that the user has chosen
+}
+
+// FormatChoices returns the formats that a user can choose for a column.
+func (ReferenceImport) FormatChoices() []reflist.Format { return reflist.Choices }
+
+// IsChosen reports whether the user has chosen the format for the named column.
+func (p ReferenceImport) IsChosen(column string, format reflist.Format) bool {
+	return p.Formats[column] == format
 }
 
 // HasGuessedEncoding reports whether the user must confirm the encoding before the import.

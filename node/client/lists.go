@@ -30,10 +30,13 @@ func (c *Client) ReferenceList(ctx context.Context, name string, offset, limit i
 // ImportReferenceList creates or replaces a list with the table in r, which has size bytes.
 func (c *Client) ImportReferenceList(ctx context.Context, name string, r io.Reader, size int64, o reflist.ImportOptions) (reflist.Import, error) {
 	query := url.Values{"dry_run": {strconv.FormatBool(o.DryRun)}}
-	for parameter, value := range map[string]string{"name": o.File, "key_column": o.Key, "encoding": o.Encoding} {
+	for parameter, value := range map[string]string{"name": o.File, "key_column": o.Key, "encoding": o.Encoding, "column_formats": o.Formats.String()} {
 		if value != "" {
 			query.Set(parameter, value)
 		}
+	}
+	if o.Force {
+		query.Set("force", "true")
 	}
 	var out reflist.Import
 	err := c.call(ctx, request{

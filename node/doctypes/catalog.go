@@ -143,7 +143,8 @@ func (c *Catalogue) put(ctx context.Context, t doc.Type, user string, version ui
 	t.Disabled = false // stored by SetEnabled
 	stored, err := pack(t)
 	if err == nil {
-		_, err = rules.Compile(t)
+		former, _ := c.Get(ctx, t.Name) // zero for a new type
+		_, err = rules.CompileUpdate(t, former.Rules)
 	}
 	if err == nil && (len(t.Rules) > 0 || t.DueWithin != "") && c.MayHaveRules != nil {
 		err = c.MayHaveRules()

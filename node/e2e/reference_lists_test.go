@@ -238,6 +238,22 @@ func TestReferenceLists_Pages(t *testing.T) {
 		t.Errorf("the uploaded file is still stored: %v", left)
 	}
 
+	shorter := filepath.Join(t.TempDir(), "Patients.csv")
+	s.check(os.WriteFile(shorter, []byte("Patient no.;Name;Born\n004711;Jürgen Müller;03/04/1958\n004713;Anna Abel;05/06/1960\n"), 0o600))
+	c.click(`.page-acts .primary`)
+	c.do("choose a shorter file", chromedp.SetUploadFiles(chromedp.CSS(`#add input[type=file]`), []string{shorter}))
+	c.click(`#add .primary`)
+	c.shows(`[data-unreadable]`, "Rules cannot read 2 cells. Lines: 2, 3.")
+	c.shows(`[data-list-preview]`, "The file lacks 1 of the list’s 3 entries")
+	c.shot("lists-formats")
+	c.do("choose the format", chromedp.SetValue(chromedp.CSS(`[data-format=born]`), "born=month-first"))
+	c.click(`[data-list-preview] [value=import]`)
+	c.shows(`main`, "would remove 1 of the list's 3 entries")
+	c.click(`[name=force]`)
+	c.click(`[data-list-preview] [value=import]`)
+	c.shows(`main`, "First entries")
+	c.shows(`[data-entries] thead`, "Date (month first)")
+
 	r := uploadAdmission(s, "004718", "Anna Abel")
 	c.open("/review/", r.ID)
 	c.shows(`[data-rule] [data-nearest]:has(+ .overrule) li`, "004713 Anna Abel")
@@ -248,5 +264,37 @@ func TestReferenceLists_Pages(t *testing.T) {
 	c.approveAnyway()
 	if got := c.stored(r.ID, "the document is done", isDone).Result.Field("patient").Value; got != "004713" {
 		t.Errorf("the patient is %s", got)
+	}
+}
+
+func TestReferenceLists_BlockListKeepsBlocking(t *testing.T) {
+	t.Parallel()
+	s, ctx := newControlledSite(t), t.Context()
+	importList := func(name, file string, o reflist.ImportOptions) error {
+		_, err := s.admin.ImportReferenceList(ctx, name, strings.NewReader(file), int64(len(file)), o)
+		return err
+	}
+	const blocked = "No,Since\n004702,03/04/2026\n004711,05/06/2026\n"
+	s.check(importList("blocked", blocked, reflist.ImportOptions{Formats: reflist.Formats{"since": reflist.DayFirst}}))
+	s.check(importList("patients", "No,Name\n004717,Anna Roth\n", reflist.ImportOptions{}))
+	typ := admissionType
+	typ.Rules = []doc.Rule{{Check: "patient not in blocked", Message: "Blocked."}, admissionType.Rules[0]}
+	s.check(s.admin.PutType(ctx, typ))
+	if failed := uploadAdmission(s, "004717", "Anna Roth").OpenRuleFailures(); len(failed) > 0 {
+		t.Errorf("a key that its name confirms is taken for a similar one: %+v", failed)
+	}
+	if failed := uploadAdmission(s, "004717", "Bert Kranz").OpenRuleFailures(); len(failed) != 2 || !strings.Contains(failed[0].Cause, "may be meant") {
+		t.Errorf("an unverified key beside a blocked one has the failures %+v", failed)
+	}
+	cut := blocked[:strings.Index(blocked, "004711")]
+	for file, want := range map[string]doc.Code{cut + "0047": doc.Invalid, cut: doc.Conflict} {
+		if err := importList("blocked", file, reflist.ImportOptions{}); doc.CodeOf(err) != want {
+			t.Errorf("importing %q gives %v", file, err)
+		}
+	}
+	s.check(importList("blocked", cut, reflist.ImportOptions{Force: true}))
+	entries, err := s.admin.ReferenceList(ctx, "blocked", 0, 10)
+	if got := fmt.Sprint(entries.List.Types, entries.Rows); err != nil || got != "[{no text } {since date day-first}] [[004702 03/04/2026]]" {
+		t.Errorf("the list has %s (%v)", got, err)
 	}
 }

@@ -17,6 +17,9 @@ import (
 // maxLists is the number of lists that a cluster can have.
 const maxLists = 100
 
+// removedShare limits an import without confirmation: it may remove one entry in removedShare.
+const removedShare = 5
+
 var nameForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,62}$`)
 
 // SuggestName returns a list's name for a file's name.
@@ -31,7 +34,7 @@ func SuggestName(file string) string {
 // After an error, the result still describes the table if it could be read. Errors: Invalid, TooLarge, Conflict, Unavailable.
 func (s *Store) Import(ctx context.Context, name string, content []byte, o reflist.ImportOptions, by string) (reflist.Import, error) {
 	if !nameForm.MatchString(name) {
-		_, out, _ := read(content, o, s.cfg.Encoding, "") // so that a preview keeps its columns; the name is reported first
+		_, out, _ := read(content, o, defaults{encoding: s.cfg.Encoding}) // so that a preview keeps its columns; the name is reported first
 		return out, doc.Errorf(doc.Invalid, "list name %q: use lower-case letters, digits and _, starting with a letter", name)
 	}
 	ctx, cancel := context.WithTimeout(ctx, importTimeout)
@@ -44,25 +47,52 @@ func (s *Store) Import(ctx context.Context, name string, content []byte, o refli
 	if !exists && len(s.settings.Keys("")) >= maxLists {
 		return reflist.Import{}, doc.Errorf(doc.Conflict, "there are already %d reference lists: delete one first", maxLists)
 	}
-	l, out, err := read(content, o, cmp.Or(old.Encoding, s.cfg.Encoding), old.Key)
+	l, out, err := read(content, o, defaults{encoding: cmp.Or(old.Encoding, s.cfg.Encoding), key: old.Key, formats: old.Formats, uses: ruleUses(uses)})
 	out.Replaces = old.Count
 	out.List.Name, out.List.VisibleTo, out.List.UsedBy = name, old.VisibleTo, typesOf(uses)
 	out.List.ImportedAt, out.List.ImportedBy = time.Now().UTC(), by
 	if err == nil {
 		err = checkReplacement(old.Info, out.List, o.Key != "", uses)
 	}
+	if err == nil && exists {
+		out.Removes = s.countRemoved(ctx, old, l)
+		out.NeedsForce = out.Removes*removedShare > old.Count && !o.Force
+	}
 	if err != nil || o.DryRun {
 		return out, err
 	}
-	if e := out.Encoding; e != nil && e.Guessed {
-		return out, doc.Errorf(doc.Invalid,
-			"the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding", e.Name)
+	if err := checkEncoding(out); err != nil {
+		return out, err
 	}
-	encoding := old.Encoding
+	if out.NeedsForce {
+		return out, doc.Errorf(doc.Conflict,
+			"the import would remove %d of the list's %d entries: check that the file is complete, then confirm the removal (--force, or force=true)", out.Removes, old.Count)
+	}
+	next := stored{Info: out.List, Encoding: old.Encoding, Formats: reflist.Formats{}}
 	if e := out.Encoding; e != nil && o.Encoding != "" && !strings.HasPrefix(e.Name, "utf") { // Unicode is recognised without a guess
-		encoding = e.Name
+		next.Encoding = e.Name
 	}
-	return out, s.replace(ctx, out.List, encoding, l)
+	chosen, _ := resolveFormats(o.Formats, out) // read has reported an error
+	for _, column := range out.List.Columns {
+		if format := cmp.Or(chosen[column], old.Formats[column]); format != "" {
+			next.Formats[column] = format
+		}
+	}
+	return out, s.replace(ctx, next, l)
+}
+
+// countRemoved returns the number of keys of the list old that next lacks. If old is unreadable, only the lengths count.
+func (s *Store) countRemoved(ctx context.Context, old stored, next *reflist.List) (n int) {
+	former, err := s.load(ctx, old)
+	if err != nil {
+		return max(0, old.Count-next.Len())
+	}
+	for i := range former.Len() {
+		if _, ok := next.Find(former.Key(i)); !ok {
+			n++
+		}
+	}
+	return n
 }
 
 // checkReplacement returns an error if next lacks a column of old that rules depend on.
@@ -79,19 +109,19 @@ func checkReplacement(old, next reflist.Info, isKeyChosen bool, uses []use) erro
 	return nil
 }
 
-// replace stores the rows of l, makes them the list that info describes, and deletes the former rows.
-func (s *Store) replace(ctx context.Context, info reflist.Info, encoding string, l *reflist.List) error {
-	object, err := s.putRows(ctx, l.Rows())
+// replace stores the rows of l, makes them the list that next describes, and deletes the former rows.
+func (s *Store) replace(ctx context.Context, next stored, l *reflist.List) error {
+	object, err := s.putList(ctx, l)
 	if err != nil {
 		return err
 	}
 	var former string
-	err = s.settings.At(info.Name).Update(ctx, func(old stored, _ uint64, _ error) (stored, error) {
+	err = s.settings.At(next.Name).Update(ctx, func(old stored, _ uint64, _ error) (stored, error) {
 		if old.Object != object { // a write that reported a conflict may have taken effect
 			former = old.Object
 		}
-		info.VisibleTo, info.UsedBy = old.VisibleTo, nil
-		return stored{Info: info, Object: object, Encoding: encoding}, nil
+		next.Object, next.VisibleTo, next.UsedBy, next.Types = object, old.VisibleTo, nil, nil
+		return next, nil
 	})
 	if err != nil {
 		return err // the setting may still have been written, so only Sweep can delete the object

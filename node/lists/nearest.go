@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc/accents"
 	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/doc/textmatch"
 	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
@@ -27,7 +28,8 @@ type candidate struct {
 // Nearest returns the few rows of l that most resemble a key and the other printed values, which are given by column. Rows
 // that match more values come first, and among those the rows with a more similar key.
 func Nearest(l *reflist.List, key string, printed map[string]string) [][]string {
-	key = reflist.NormaliseKey(key)
+	sameKeys := l.Similar(key, reflist.Verified)
+	key = textmatch.Key(key)
 	bareKey, limit := strings.TrimLeft(key, "0"), min(maxKeyDistance, len(key)/2)
 	wanted := make([]string, len(l.Columns()))
 	for k, column := range l.Columns() {
@@ -39,7 +41,7 @@ func Nearest(l *reflist.List, key string, printed map[string]string) [][]string 
 		c := candidate{row: row, matches: m.countMatches(row)}
 		switch other := l.Key(i); {
 		case other == key:
-		case key != "" && strings.TrimLeft(other, "0") == bareKey:
+		case key != "" && strings.TrimLeft(other, "0") == bareKey, slices.Contains(sameKeys, i):
 			c.distance = 1
 		default:
 			c.distance = 2*value.Distance(key, other, limit) + 1

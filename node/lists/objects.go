@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"path"
 	"slices"
 	"strconv"
@@ -15,7 +16,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/migrate"
 )
 
 // Prefix begins the keys of all objects of this package. Only those that Store.Objects returns belong in a backup.
@@ -35,14 +38,36 @@ func (s *Store) putObject(ctx context.Context, prefix, extension string, content
 	return key, blob.ByteStore{Store: s.cfg.Objects}.Put(ctx, key, content)
 }
 
-// putRows stores the rows of a list and returns the object's key.
-func (s *Store) putRows(ctx context.Context, rows [][]string) (string, error) {
+// putList stores a list and returns the object's key. The object has two JSON values: the text of the rows, and the schema.
+// A node that knows no schema reads only the first.
+func (s *Store) putList(ctx context.Context, l *reflist.List) (string, error) {
 	var compressed bytes.Buffer
 	z, _ := gzip.NewWriterLevel(&compressed, gzip.BestSpeed) // fails only for an unknown level
-	if err := errors.Join(json.NewEncoder(z).Encode(rows), z.Close()); err != nil {
+	e := json.NewEncoder(z)
+	if err := errors.Join(e.Encode(l.Rows()), e.Encode(l.Schema()), z.Close()); err != nil {
 		return "", err
 	}
 	return s.putObject(ctx, Prefix, ".json.gz", compressed.Bytes())
+}
+
+// decodeList returns the list that info describes, from an object of putList.
+func decodeList(info reflist.Info, compressed []byte) (*reflist.List, error) {
+	z, err := gzip.NewReader(bytes.NewReader(compressed))
+	if err != nil {
+		return nil, err
+	}
+	var rows [][]string
+	var schema reflist.Schema
+	d := json.NewDecoder(z)
+	if err := d.Decode(&rows); err != nil {
+		return nil, err
+	}
+	if err := d.Decode(&schema); errors.Is(err, io.EOF) {
+		schema = migrate.ListSchema(info.Columns, info.Key, rows)
+	} else if err != nil {
+		return nil, err
+	}
+	return reflist.NewTyped(info.Columns, info.Key, rows, schema)
 }
 
 // StageUpload stores a file between its preview and its import, and returns its ID. Sweep deletes a file that is left over.

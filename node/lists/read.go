@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accents"
 	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
+	"github.com/recto-edge/recto/node/rules"
 	"github.com/recto-edge/recto/node/sys/charset"
 )
 
@@ -19,7 +19,7 @@ import (
 const (
 	MaxBytes = list.MaxBytes
 	MaxRows  = list.MaxRows
-	MaxCells = 4_000_000
+	MaxCells = list.MaxCells
 )
 
 const (
@@ -28,55 +28,98 @@ const (
 	headingSearchRows = 40
 )
 
-// Read parses the table in a file. The second result describes the table for a preview, and has the columns and the first
-// rows even if the keys are refused. No error contains a cell's value. Errors: Invalid, TooLarge.
-func Read(content []byte, o reflist.ImportOptions) (*reflist.List, reflist.Import, error) {
-	return read(content, o, "", "")
+// defaults holds what is known about a list before its file is read.
+type defaults struct {
+	encoding string          // replaces a guess
+	key      string          // is used if the table has that column
+	formats  reflist.Formats // of earlier imports
+	uses     []rules.ListUse
 }
 
-// read is like Read. defaultEncoding replaces a guess, and defaultKey is used if the table has that column.
-func read(content []byte, o reflist.ImportOptions, defaultEncoding, defaultKey string) (*reflist.List, reflist.Import, error) {
-	table, err := list.ReadTable(cmp.Or(o.File, "the file"), content, charset.Hints{Chosen: o.Encoding, Default: defaultEncoding})
+// ReadFor parses the table in a file as an import of the named list would, for the rules of the given types.
+// defaultEncoding replaces a guess. The second result describes the table for a preview, and has the columns and the first
+// rows even if the keys are refused. No error contains a cell's value. Errors: Invalid, TooLarge.
+func ReadFor(types []doc.Type, name string, content []byte, o reflist.ImportOptions, defaultEncoding string) (*reflist.List, reflist.Import, error) {
+	l, out, err := read(content, o, defaults{encoding: defaultEncoding, uses: ruleUses(usesOf(usesIn(types), name))})
+	return l, out, cmp.Or(err, checkEncoding(out))
+}
+
+// checkEncoding returns an error if the encoding of a file was guessed.
+func checkEncoding(out reflist.Import) error {
+	if e := out.Encoding; e != nil && e.Guessed {
+		return doc.Errorf(doc.Invalid,
+			"the file does not state its character encoding, which may be %s: check the characters in a dry run, and name the encoding", e.Name)
+	}
+	return nil
+}
+
+// read is like ReadFor, but accepts a guessed encoding.
+func read(content []byte, o reflist.ImportOptions, d defaults) (*reflist.List, reflist.Import, error) {
+	table, err := list.ReadTable(cmp.Or(o.File, "the file"), content, charset.Hints{Chosen: o.Encoding, Default: d.encoding})
 	if err != nil {
 		return nil, reflist.Import{}, err
 	}
 	out := reflist.Import{Sheet: table.Sheet, OtherSheets: table.OtherSheets, Encoding: table.Encoding}
-	at := findHeadingRow(table.Rows, cmp.Or(o.Key, defaultKey))
-	heading, body := table.Rows[at], selectEntries(table.Rows[at], table.Rows[at+1:], &out)
-	places, err := findColumns(heading, body, table.Sheet == "")
+	at, isNamed := findHeadingRow(table.Rows, cmp.Or(o.Key, d.key))
+	titles, heading := table.Rows[:at], table.Rows[at]
+	if at > 0 {
+		out.HeadingLine = heading.Line
+	}
+	if at > 0 && !isNamed {
+		err = checkSingleColumn(titles[at-1], heading)
+	}
+	if err = cmp.Or(err, fillMergedCells(table.Rows[at+1:])); err != nil {
+		return nil, reflist.Import{}, err
+	}
+	body, hidden := selectEntries(heading, table.Rows[at+1:], &out)
+	e, err := pickEntries(heading, body, table.Delimiter)
 	if err != nil {
 		return nil, reflist.Import{}, err
 	}
-	rows := make([][]string, len(body))
-	for i, r := range body {
-		rows[i] = pickCells(r.Cells, places)
-	}
-	out.Headings, out.First = pickCells(heading.Cells, places), rows[:min(len(rows), previewRows)]
+	out.Headings, out.First = pickCells(heading.Cells, e.places), e.rows[:min(len(e.rows), previewRows)]
 	columns := nameColumns(out.Headings)
-	out.List = reflist.Info{Columns: columns, Count: len(rows), File: o.File}
-	key := max(0, slices.Index(columns, defaultKey))
+	out.List = reflist.Info{Columns: columns, Count: len(e.rows), File: o.File}
+	key := max(0, slices.Index(columns, d.key))
 	if o.Key != "" {
-		if key = slices.Index(columns, o.Key); key < 0 {
-			key = slices.IndexFunc(out.Headings, func(h string) bool { return isSameHeading(h, o.Key) })
-		}
-		if key < 0 {
+		if key = findColumn(out, o.Key); key < 0 {
 			return nil, out, doc.Errorf(doc.Invalid, "the list has no column %q: choose another key column", o.Key)
 		}
 	}
 	out.List.Key = columns[key]
-	if isEntry(out.Headings[key], rows[0][key]) {
+	if isEntry(out.Headings, out.First, key) {
 		return nil, reflist.Import{}, doc.Errorf(doc.Invalid, "line %d holds an entry where the headings are expected: add a row that names the columns", heading.Line)
 	}
-	if err := checkEntries(body, rows, key); err != nil {
+	chosen, err := resolveFormats(o.Formats, out)
+	if err != nil {
 		return nil, out, err
 	}
-	l, err := reflist.New(columns, columns[key], rows)
-	return l, out, err
+	schema := reflist.Schema{Columns: e.decideTypes(chosen, d, &out)}
+	for _, r := range slices.Concat(titles, []list.Row{heading}, hidden) {
+		if place := e.places[key]; place < len(r.Cells) {
+			schema.Omitted = append(schema.Omitted, r.Cells[place])
+		}
+	}
+	l, err := reflist.NewTyped(columns, columns[key], e.rows, schema)
+	if err == nil {
+		err = checkEntries(body, l)
+	}
+	if err != nil {
+		return nil, out, err
+	}
+	return l, out, nil
+}
+
+// findColumn returns the index of the column with the given name or heading, or -1.
+func findColumn(out reflist.Import, name string) int {
+	if k := slices.Index(out.List.Columns, name); k >= 0 {
+		return k
+	}
+	return slices.IndexFunc(out.Headings, func(h string) bool { return isSameHeading(h, name) })
 }
 
 // findHeadingRow returns the index of the row of headings, which may follow a title. That is the first wide row that names
-// the key column, or else the first wide row.
-func findHeadingRow(rows []list.Row, key string) int {
+// the key column, or else the first wide row. isNamed reports the former.
+func findHeadingRow(rows []list.Row, key string) (at int, isNamed bool) {
 	rows = rows[:min(len(rows), headingSearchRows)]
 	var widths []int
 	for _, r := range rows {
@@ -86,10 +129,10 @@ func findHeadingRow(rows []list.Row, key string) int {
 	isWide := func(width int) bool { return 2*width > usual }
 	for i, r := range rows {
 		if key != "" && isWide(widths[i]) && slices.ContainsFunc(r.Cells, func(h string) bool { return isSameHeading(h, key) }) {
-			return i
+			return i, true
 		}
 	}
-	return max(0, slices.IndexFunc(widths, isWide))
+	return max(0, slices.IndexFunc(widths, isWide)), false
 }
 
 func countEmpty(cells []string) (n int) {
@@ -106,52 +149,65 @@ func isSameHeading(heading, name string) bool {
 	return strings.EqualFold(heading, name) || toIdentifier(name) != "" && toIdentifier(heading) == toIdentifier(name)
 }
 
-// selectEntries returns rows without repeated headings and excluded rows, and counts the excluded rows in out.
-func selectEntries(heading list.Row, rows []list.Row, out *reflist.Import) []list.Row {
-	return slices.DeleteFunc(rows, func(r list.Row) bool {
+// selectEntries returns rows without repeated headings and excluded rows, and counts the excluded rows in out. hidden holds
+// those that are only hidden.
+func selectEntries(heading list.Row, rows []list.Row, out *reflist.Import) (body, hidden []list.Row) {
+	body = slices.DeleteFunc(rows, func(r list.Row) bool {
 		if r.Excluded {
 			if out.Skipped++; out.Skipped <= maxNamedLines {
 				out.SkippedLines = append(out.SkippedLines, r.Line)
 			}
 		}
+		if r.Hidden {
+			hidden = append(hidden, r)
+		}
 		return r.Excluded || slices.Equal(r.Cells, heading.Cells)
 	})
+	return body, hidden
 }
 
-// findColumns returns the positions of the columns that have a heading or a value. In a text file, a value beyond the last
-// heading shows that a separator has shifted the cells.
-func findColumns(heading list.Row, body []list.Row, isText bool) ([]int, error) {
+// pickEntries returns the cells of body in the columns that have a heading or a value. delimiter is that of a text file, or 0.
+func pickEntries(heading list.Row, body []list.Row, delimiter rune) (e entries, err error) {
 	switch {
 	case len(body) == 0:
-		return nil, doc.Errorf(doc.Invalid, "the list has no entries below the headings in line %d: export it again", heading.Line)
+		return e, doc.Errorf(doc.Invalid, "the list has no entries below the headings in line %d: export it again", heading.Line)
 	case len(body) > MaxRows:
-		return nil, list.TooManyRowsError()
+		return e, list.TooManyRowsError()
+	case delimiter != 0:
+		if err := checkLines(heading, body, delimiter); err != nil {
+			return e, err
+		}
 	}
 	var isUsed []bool
-	var shifted []int
-	for _, r := range append([]list.Row{heading}, body...) {
-		if isText && len(r.Cells) > len(heading.Cells) {
-			shifted = append(shifted, r.Line)
-		}
-		isUsed = append(isUsed, make([]bool, max(0, len(r.Cells)-len(isUsed)))...)
-		for k, cell := range r.Cells {
-			isUsed[k] = isUsed[k] || cell != ""
+	size := 0
+	count := func(cells []string) {
+		isUsed = append(isUsed, make([]bool, max(0, len(cells)-len(isUsed)))...)
+		for k, cell := range cells {
+			isUsed[k], size = isUsed[k] || cell != "", size+len(cell)
 		}
 	}
-	if shifted != nil {
-		return nil, doc.Errorf(doc.Invalid, "there are more cells than headings in these lines: %s. Export the list with quotation marks around texts, or as .xlsx",
-			formatLines(shifted))
+	count(heading.Cells)
+	for _, r := range body {
+		count(r.Cells)
 	}
-	var places []int
 	for k, used := range isUsed {
 		if used {
-			places = append(places, k)
+			e.places = append(e.places, k)
 		}
 	}
-	if len(places)*len(body) > MaxCells {
-		return nil, doc.Errorf(doc.TooLarge, "the list has more than %d cells: remove the columns that no rule needs", MaxCells)
+	switch {
+	case len(e.places)*len(body) > MaxCells:
+		return e, list.TooManyCellsError()
+	case size > MaxBytes: // with the repetitions of merged cells
+		return e, list.TooMuchTextError()
 	}
-	return places, nil
+	e.body, e.rows = body, make([][]string, len(body))
+	for i, r := range body {
+		if e.rows[i] = r.Cells; len(r.Cells) != len(isUsed) || len(e.places) != len(isUsed) {
+			e.rows[i] = pickCells(r.Cells, e.places)
+		}
+	}
+	return e, nil
 }
 
 // pickCells returns the cells at the given positions.
@@ -191,31 +247,24 @@ func nameColumns(headings []string) []string {
 	return names
 }
 
-// isEntry reports whether the heading of the key column is itself a key: it differs from the first key only in its digits.
-func isEntry(heading, firstKey string) bool {
-	withoutDigits := func(s string) string { return strings.Join(strings.FieldsFunc(s, unicode.IsDigit), "") }
-	return strings.ContainsFunc(heading, unicode.IsDigit) && withoutDigits(heading) == withoutDigits(firstKey)
-}
-
 // checkEntries returns an error with the lines whose key is missing, damaged or repeated, or whose formulas have failed.
-// rows holds the cells of body by column, and key is the index of the key column.
-func checkEntries(body []list.Row, rows [][]string, key int) error {
+// l holds the cells of body.
+func checkEntries(body []list.Row, l *reflist.List) error {
 	var failed, missing, damaged []int
 	var repeated []string
-	lineOf := make(map[string]int, len(rows))
 	for i, r := range body {
-		k := reflist.NormaliseKey(rows[i][key])
-		switch {
+		switch key := l.Key(i); {
 		case len(r.Failed) > 0:
 			failed = append(failed, r.Line)
-		case k == "":
+		case key == "":
 			missing = append(missing, r.Line)
-		case list.HasLostDigits(k):
+		case list.HasLostDigits(key):
 			damaged = append(damaged, r.Line)
-		case lineOf[k] == 0:
-			lineOf[k] = r.Line
-		case len(repeated) <= maxNamedLines:
-			repeated = append(repeated, strconv.Itoa(lineOf[k])+" = "+strconv.Itoa(r.Line))
+		}
+		for _, later := range l.Repeats(i) {
+			if len(repeated) <= maxNamedLines {
+				repeated = append(repeated, strconv.Itoa(r.Line)+" = "+strconv.Itoa(body[later].Line))
+			}
 		}
 	}
 	switch {

@@ -3,10 +3,7 @@
 package lists
 
 import (
-	"bytes"
-	"compress/gzip"
 	"context"
-	"encoding/json"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -52,6 +49,8 @@ type stored struct {
 	Object string `json:"object"` // the key of the rows
 	// Encoding is the last character encoding that a user confirmed. It replaces a guess in later imports.
 	Encoding string `json:"encoding,omitempty"`
+	// Formats holds the formats that users have chosen. They apply to later imports too.
+	Formats reflist.Formats `json:"formats,omitempty"`
 }
 
 // New returns a store. Lists are loaded on first use, or by Run.
@@ -117,15 +116,7 @@ func (s *Store) load(ctx context.Context, current stored) (*reflist.List, error)
 	if err != nil {
 		return nil, err
 	}
-	z, err := gzip.NewReader(bytes.NewReader(compressed))
-	if err != nil {
-		return nil, err
-	}
-	var rows [][]string
-	if err := json.NewDecoder(z).Decode(&rows); err != nil {
-		return nil, err
-	}
-	l, err := reflist.New(current.Columns, current.Key, rows)
+	l, err := decodeList(current.Info, compressed)
 	if err == nil {
 		s.cache(current.Object, l)
 	}

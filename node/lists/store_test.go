@@ -62,14 +62,14 @@ func TestStore_ReplacesWholeOrNotAtAll(t *testing.T) {
 	t.Parallel()
 	s, state := newTestStore(t)
 	ctx := t.Context()
-	expectCode(t, "import", importPatients(ctx, s, "no,name\n1,Anna\n"), "")
+	expectCode(t, "import", importPatients(ctx, s, "no,name\n2,Anna\n"), "")
 	expectCode(t, "replace", importPatients(ctx, s, "name,no\nBert,2\n"), "")
 	expectObjects(t, s, 1)
 	expectCode(t, "drop a used column", importPatients(ctx, s, "no,town\n3,Ulm\n"), doc.Conflict)
 	expectCode(t, "drop the key column", importPatients(ctx, s, "id,name\n3,Carl\n"), doc.Conflict)
-	expectCode(t, "guess the encoding", importPatients(ctx, s, "no,name\n3,M\xfcller\n"), doc.Invalid)
+	expectCode(t, "guess the encoding", importPatients(ctx, s, "no,name\n2,M\xfcller\n"), doc.Invalid)
 	state.FailWrites(errors.New("no quorum"))
-	expectCode(t, "fail to commit", importPatients(ctx, s, "no,name\n3,Carl\n"), doc.Internal)
+	expectCode(t, "fail to commit", importPatients(ctx, s, "no,name\n2,Carl\n"), doc.Internal)
 	state.FailWrites(nil)
 
 	l, err := New(s.cfg).List(ctx, "patients") // as another node
@@ -110,7 +110,7 @@ func TestStore_RemembersEncoding(t *testing.T) {
 
 func TestSuggest_ShowsOnlyColumnsThatRulesRead(t *testing.T) {
 	t.Parallel()
-	l, _, err := Read([]byte("no,diagnosis,name\n4711,secret,Anna\n"), reflist.ImportOptions{})
+	l, _, err := readFile([]byte("no,diagnosis,name\n4711,secret,Anna\n"), reflist.ImportOptions{})
 	expectCode(t, "read", err, "")
 	result := &doc.Result{Fields: []doc.Field{{Name: "patient", Value: "4712"}}}
 	for check, want := range map[string]string{
@@ -146,6 +146,24 @@ func TestStore_BrokenRules(t *testing.T) {
 	expect(BrokenRule{Type: "referral", Rule: 1, List: "patients", IsUnreadable: true})
 }
 
+func TestStore_ReportsInvalidRulesAndColumnsOfAnotherType(t *testing.T) {
+	t.Parallel()
+	s, _ := newTestStore(t)
+	const file = "no,name,active\n1,Anna,perhaps\n2,Bert,later\n"
+	expectCode(t, "import", importPatients(t.Context(), s, file), "")
+	typ := referral
+	typ.Rules = []doc.Rule{{Check: "patients[patient].active", Message: "Inactive."}, {Check: `name != "a" // or b`, Message: "Wrong."}}
+	s.cfg.Types = func(context.Context) ([]doc.Type, error) { return []doc.Type{typ}, nil }
+	want := []BrokenRule{{Type: "referral", Rule: 2}, {Type: "referral", Rule: 1, List: "patients", Column: "active", WantedType: "yes_no"}}
+	if got := s.BrokenRules(t.Context()); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	out, err := s.Import(t.Context(), "patients", []byte(file), reflist.ImportOptions{DryRun: true}, "")
+	if got := fmt.Sprint(out.Unreadable); err != nil || got != "[{{active yes_no } 2 [2 3]}]" {
+		t.Errorf("the cells that the rule cannot read are %s (%v)", got, err)
+	}
+}
+
 func TestStore_AccessScopes(t *testing.T) {
 	t.Parallel()
 	s, _ := newTestStore(t)
@@ -162,7 +180,7 @@ func TestStore_AccessScopes(t *testing.T) {
 	expect(accessscope.Nobody, doc.NotFound)
 	expect(accessscope.Scope{Sources: []string{"key:a"}}, doc.NotFound)
 	expectCode(t, "set access", s.SetAccess(t.Context(), "patients", []string{"letter"}), "")
-	expectCode(t, "replace", importPatients(t.Context(), s, "no,name\n2,Bert\n"), "")
+	expectCode(t, "replace", importPatients(t.Context(), s, "no,name\n1,Bert\n"), "")
 	expect(referrals, doc.NotFound)
 	expect(letters, "")
 }
@@ -170,7 +188,7 @@ func TestStore_AccessScopes(t *testing.T) {
 func TestNearest(t *testing.T) {
 	t.Parallel()
 	file := "no,name\n004711,Zoe Zahn\n4718,Carl Celle\n4721,Dora Dorn\n999999,Anna Müller\n555555,Emil Eck\n"
-	l, _, err := Read([]byte(file), reflist.ImportOptions{})
+	l, _, err := readFile([]byte(file), reflist.ImportOptions{})
 	expectCode(t, "read", err, "")
 	for _, c := range []struct{ key, name, want string }{
 		{"4711", "", "[004711 4718 4721]"},
@@ -231,7 +249,7 @@ func BenchmarkImport(b *testing.B) {
 }
 
 func BenchmarkNearest(b *testing.B) {
-	l, _, err := Read(largeCSV(), reflist.ImportOptions{})
+	l, _, err := readFile(largeCSV(), reflist.ImportOptions{})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/rules"
 )
 
@@ -17,13 +18,25 @@ type use struct {
 // listUses returns where the rules of all types read lists.
 func (s *Store) listUses(ctx context.Context) ([]use, error) {
 	types, err := s.cfg.Types(ctx)
-	var uses []use
+	return usesIn(types), err
+}
+
+// usesIn returns where the rules of the given types read lists.
+func usesIn(types []doc.Type) (uses []use) {
 	for _, t := range types {
 		for _, u := range rules.Of(t).ListUses() {
 			uses = append(uses, use{u, t.Name})
 		}
 	}
-	return uses, err
+	return uses
+}
+
+// ruleUses returns uses without the names of their types.
+func ruleUses(uses []use) (out []rules.ListUse) {
+	for _, u := range uses {
+		out = append(out, u.ListUse)
+	}
+	return out
 }
 
 // currentUses returns where rules read the named list, once this node has all acknowledged changes.
@@ -49,19 +62,25 @@ func typesOf(uses []use) (names []string) {
 	return slices.Compact(names)
 }
 
-// BrokenRule is a rule that fails on every document, because it cannot read a list.
+// BrokenRule is a rule that fails on every document, because it is invalid or cannot read a list.
 type BrokenRule struct {
 	Type         string
-	Rule         int // 1-based
-	List         string
+	Rule         int    // 1-based
+	List         string // empty if the rule is invalid
 	Column       string // set if the list lacks this column
 	IsUnreadable bool   // the list exists, but its content cannot be loaded
+	WantedType   string // set if the column exists, but has another type
 }
 
-// BrokenRules returns the rules whose list or column is missing or cannot be read.
+// BrokenRules returns the rules that are invalid, and those whose list or column is missing or cannot be read.
 func (s *Store) BrokenRules(ctx context.Context) (broken []BrokenRule) {
-	uses, _ := s.listUses(ctx) // a type that cannot be read fails its documents with its own error
-	for _, u := range uses {
+	types, _ := s.cfg.Types(ctx) // a type that cannot be read fails its documents with its own error
+	for _, t := range types {
+		for _, number := range rules.Of(t).Invalid() {
+			broken = append(broken, BrokenRule{Type: t.Name, Rule: number})
+		}
+	}
+	for _, u := range usesIn(types) {
 		b := BrokenRule{Type: u.typeName, Rule: u.Rule, List: u.List}
 		current, err := s.get(u.List)
 		switch {
@@ -71,6 +90,8 @@ func (s *Store) BrokenRules(ctx context.Context) (broken []BrokenRule) {
 			b.IsUnreadable = true
 		case u.Column != "" && rules.ColumnIndex(current.Columns, u.Column) < 0:
 			b.Column = u.Column
+		case hasOtherType(s.cached(current.Object), u.ListUse):
+			b.Column, b.WantedType = u.Column, string(u.Type)
 		default:
 			continue
 		}
@@ -79,4 +100,13 @@ func (s *Store) BrokenRules(ctx context.Context) (broken []BrokenRule) {
 		}
 	}
 	return broken
+}
+
+// hasOtherType reports whether l, which may be nil, has the column of u, but with a type that the rule cannot read.
+func hasOtherType(l *reflist.List, u rules.ListUse) bool {
+	if l == nil || u.Type == "" {
+		return false
+	}
+	k := rules.ColumnIndex(l.Columns(), u.Column)
+	return k >= 0 && !canBeReadAs(l.Schema().Columns[k].Type, u.Type)
 }

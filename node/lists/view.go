@@ -49,7 +49,7 @@ func (s *Store) Open(ctx context.Context, name string) (*reflist.List, reflist.I
 		return nil, infos[at], err
 	}
 	info := infos[at]
-	info.Columns, info.Key, info.Count = l.Columns(), l.KeyColumn(), l.Len() // the list may just have been replaced
+	info.Columns, info.Types, info.Key, info.Count = l.Columns(), l.Types(), l.KeyColumn(), l.Len() // the list may just have been replaced
 	return l, info, nil
 }
 

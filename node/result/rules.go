@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/extract/core/accept"
+	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/rules"
 )
 
@@ -29,22 +32,7 @@ func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, finished *doc.Rec
 	if finished != nil {
 		before = typechange.WithCurrentNames(*finished, t).Result
 	}
-	outcome, err := set.Evaluate(ctx, rules.Input{Fields: current.Fields, ReceivedAt: r.ReceivedAt.Local(), Lists: lists})
-	var fresh []doc.RuleFailure
-	for _, f := range outcome.Failures {
-		fresh = append(fresh, doc.RuleFailure{ID: f.Digest, Rule: f.Rule, Fields: f.Fields, Cause: f.Cause, List: f.List, KeyField: f.KeyField})
-	}
-	out.FailedRules = nil
-	for i, rule := range t.Rules {
-		failures := fresh
-		if before != nil && set.ReadsSameValues(i, before.Fields, current.Fields) {
-			failures = before.FailedRules // all are overruled
-		}
-		isOfRule := func(f doc.RuleFailure) bool { return f.Check == rule.Check }
-		if k := slices.IndexFunc(failures, isOfRule); k >= 0 && !slices.ContainsFunc(out.FailedRules, isOfRule) { // a rule may be repeated
-			out.FailedRules = append(out.FailedRules, failures[k])
-		}
-	}
+	outcome, err := set.Evaluate(ctx, RuleInput(current.Fields, r.ReceivedAt, lists))
 	var matched []string
 	for _, m := range outcome.Matches {
 		if arePrintedApart(out.Field(m.KeyField), out.Field(m.Field)) {
@@ -63,8 +51,47 @@ func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, finished *doc.Rec
 		if out.Fields = decided; r.Review == nil {
 			out.DeriveRoute(t, nil, readersRoute(out))
 		}
+		if len(t.Rules) > 0 { // a match verifies a key, which is then no longer taken for a similar one
+			r.Result = &out
+			var laterErr error
+			outcome, laterErr = set.Evaluate(ctx, RuleInput(typechange.WithCurrentNames(r, t).Result.Fields, r.ReceivedAt, lists))
+			err = cmp.Or(err, laterErr)
+		}
+	}
+	var fresh []doc.RuleFailure
+	for _, f := range outcome.Failures {
+		fresh = append(fresh, doc.RuleFailure{ID: f.Digest, Rule: f.Rule, Fields: f.Fields, Cause: f.Cause, List: f.List, KeyField: f.KeyField})
+	}
+	out.FailedRules = nil
+	for i, rule := range t.Rules {
+		failures := fresh
+		if before != nil && set.ReadsSameValues(i, before.Fields, current.Fields) {
+			failures = before.FailedRules // all are overruled
+		}
+		isOfRule := func(f doc.RuleFailure) bool { return f.Check == rule.Check }
+		if k := slices.IndexFunc(failures, isOfRule); k >= 0 && !slices.ContainsFunc(out.FailedRules, isOfRule) { // a rule may be repeated
+			out.FailedRules = append(out.FailedRules, failures[k])
+		}
 	}
 	return out, err
+}
+
+// RuleInput returns what rules read of a document with the given fields, including the doubts about its values.
+func RuleInput(fields []doc.Field, receivedAt time.Time, lists reflist.Source) rules.Input {
+	return rules.Input{Fields: fields, ReceivedAt: receivedAt.Local(), Lists: lists, IsInDoubt: func(f doc.Field) bool {
+		return accept.HasDoubtfulReading(f) || hasGuessedCentury(f, receivedAt)
+	}}
+}
+
+// hasGuessedCentury reports whether f is an unverified date whose year is printed with two digits, and was taken to lie
+// so far in the future that the previous century is as likely.
+func hasGuessedCentury(f doc.Field, receivedAt time.Time) bool {
+	const maxYearsAhead = 15
+	if f.Type != doc.Date || f.Raw == "" || receivedAt.IsZero() || f.IsVerified() {
+		return false
+	}
+	year, _, _ := strings.Cut(f.Value, "-")
+	return year > strconv.Itoa(receivedAt.Year()+maxYearsAhead) && !strings.Contains(value.Plain(f.Raw), year)
 }
 
 // JudgeFile is ApplyRules for a file that is not stored, and that counts as received now.

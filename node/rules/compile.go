@@ -20,6 +20,8 @@ type compiler struct {
 	source []rune
 	nodes  int
 	loop   *doc.FieldSpec // the table or repeated field whose rows are being visited
+	// negations counts the enclosing operators that exclude something: not, != and a comparison with false.
+	negations int
 }
 
 // reference is a place where a check names a field, or a column of that field.
@@ -31,7 +33,9 @@ type reference struct {
 func (c *compiler) compileCheck() (term, error) {
 	tree, err := parser.ParseWithConfig(c.rule.Check, &conf.Config{MaxNodes: maxNodes, DisableIfOperator: true})
 	if syntax, ok := errors.AsType[*file.Error](err); ok {
-		switch {
+		switch field := c.findOperatorField(); {
+		case field != "":
+			return term{}, invalid("the field %s has the name of an operator, so no rule can read it: give the field another name", field)
 		case strings.Contains(syntax.Message, `Operator("=")`):
 			return term{}, invalid("a single = is not a comparison: write ==, !=, <= or >=")
 		case strings.Contains(syntax.Message, "maximum allowed nodes"):
@@ -243,7 +247,12 @@ func (p path) term() (term, error) {
 	}
 	k := kindOf(spec)
 	return term{kind: k, field: name, eval: func(e *evaluation) value {
-		return parseField(k, name, valueIn(e.scope(p), spec.Name))
+		f := fieldIn(e.scope(p), spec.Name)
+		v := parseField(k, name, f.Value)
+		if v.reading = readingOf(f); v.cause == "" && e.IsInDoubt != nil && e.IsInDoubt(*f) {
+			return unknown("The value of %s is in doubt, because the page can be read in another way.", name)
+		}
+		return v
 	}}, nil
 }
 

@@ -70,8 +70,9 @@ func round(v value, places int) value {
 func (c *compiler) compilePresent(node ast.Node) (term, error) {
 	if query, ok := c.asCell(node); ok {
 		_, err := c.compileCell(query)
+		query.isExcluding = true
 		return term{kind: kindBool, eval: func(e *evaluation) value {
-			v := query.read(e)
+			v, _ := query.read(e)
 			return value{truth: v.text != "", cause: v.cause}
 		}}, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/doc/textmatch"
 )
 
 // cellQuery is list[key].column.
@@ -18,6 +19,9 @@ type cellQuery struct {
 	keyNode      ast.Node
 	key          term
 	equatedField string // see ListUse
+	kind         kind   // as which the rule reads the cell
+	// isExcluding is set if the rule passes for what the cell does not state. The entries with similar keys then count too.
+	isExcluding bool
 }
 
 // asCell reports whether node has the form list[key].column.
@@ -35,7 +39,7 @@ func (c *compiler) asCell(node ast.Node) (*cellQuery, bool) {
 }
 
 func (c *compiler) compileCell(q *cellQuery) (_ term, err error) {
-	c.rule.cells = append(c.rule.cells, q)
+	c.rule.cells, q.isExcluding = append(c.rule.cells, q), c.negations > 0
 	q.key, err = c.compileKey(q.list, q.keyNode)
 	return term{kind: kindCell, cell: q}, err
 }
@@ -55,14 +59,17 @@ func (c *compiler) compileKey(list string, node ast.Node) (term, error) {
 func (c *compiler) compileInList(name string, keyNode ast.Node) (term, error) {
 	key, err := c.compileKey(name, keyNode)
 	return term{kind: kindBool, eval: func(e *evaluation) value {
-		_, row, v := e.lookUp(name, key)
-		return value{truth: row != nil, cause: v.cause}
+		_, row, v := e.lookUp(name, key, false)
+		return value{truth: row != noRow, cause: v.cause}
 	}}, err
 }
 
-// lookUp returns a list and its row for a key, whose value it also returns. The row is nil if the key is unknown, or if
-// the value has a cause.
-func (e *evaluation) lookUp(name string, key term) (*reflist.List, []string, value) {
+// noRow is the row of an unknown key.
+const noRow = reflist.OmittedRow - 1
+
+// lookUp returns a list and the index of its row for a key, whose value it also returns. The row is noRow if the key is
+// unknown, or if the value has a cause. An unknown key is open to similar entries, and so is any key if isExcluding is set.
+func (e *evaluation) lookUp(name string, key term, isExcluding bool) (*reflist.List, int, value) {
 	list, isLoaded := e.lists[name]
 	if !isLoaded && e.Lists != nil {
 		var err error
@@ -75,17 +82,28 @@ func (e *evaluation) lookUp(name string, key term) (*reflist.List, []string, val
 		e.lists[name] = list
 	}
 	if list == nil {
-		return nil, nil, unknown("The list %s is missing or cannot be read.", name)
+		return nil, noRow, unknown("The list %s is missing or cannot be read.", name)
 	}
 	v := key.eval(e)
 	if v.cause != "" {
-		return list, nil, v
+		return list, noRow, v
 	}
-	row, ok := list.Row(v.text)
-	if !ok && e.unknownKey.List == "" {
+	row, ok := list.Find(v.text)
+	if ok && !isExcluding {
+		return list, row, v
+	}
+	id := entryID{name, v.text}
+	if assumed, isAssumed := e.assumed[id]; isAssumed {
+		return list, assumed, v
+	}
+	e.openKeys = append(e.openKeys, openKey{id, key.field, v.reading})
+	if ok {
+		return list, row, v
+	}
+	if e.unknownKey.List == "" {
 		e.unknownKey = Match{List: name, KeyField: key.field}
 	}
-	return list, row, v
+	return list, noRow, v
 }
 
 // ColumnIndex returns the index of the only column with the given name, or -1. If no column has exactly that name, case
@@ -95,7 +113,7 @@ func ColumnIndex(columns []string, name string) int {
 		return i
 	}
 	simplify := func(s string) string {
-		return foldText(strings.Join(strings.FieldsFunc(s, unicode.IsPunct), ""))
+		return textmatch.Key(strings.Join(strings.FieldsFunc(s, unicode.IsPunct), ""))
 	}
 	name = simplify(name)
 	isSame := func(column string) bool { return simplify(column) == name }
@@ -105,33 +123,41 @@ func ColumnIndex(columns []string, name string) int {
 	return -1
 }
 
-// read returns the text of the cell, which may be empty.
-func (q *cellQuery) read(e *evaluation) value {
-	list, row, key := e.lookUp(q.list, q.key)
+// read returns the text of the cell, which may be empty, and its canonical value if it has one.
+func (q *cellQuery) read(e *evaluation) (text value, canonical string) {
+	list, row, key := e.lookUp(q.list, q.key, q.isExcluding)
 	if key.cause != "" {
-		return key
+		return key, ""
 	}
 	i := ColumnIndex(list.Columns(), q.column)
 	if i < 0 {
-		return unknown("The list %s has no column %s.", q.list, q.column)
-	} else if row == nil {
-		return unknown("The list %s has no entry with this key.", q.list)
+		return unknown("The list %s has no column %s.", q.list, q.column), ""
+	} else if row < 0 {
+		return unknown("The list %s has no entry with this key.", q.list), ""
 	}
-	return value{text: strings.TrimSpace(row[i])}
+	cell := list.Rows()[row][i]
+	if slices.ContainsFunc(list.Repeats(row), func(other int) bool { return !textmatch.Equal(list.Rows()[other][i], cell) }) {
+		return unknown("The list %s has several entries with this key.", q.list), ""
+	}
+	return value{text: cell}, list.Value(row, i)
 }
 
 // term returns the cell as a term of kind k.
 func (q *cellQuery) term(k kind) term {
-	t := apply(k, term{eval: q.read}, func(cell value) value {
-		if cell.text == "" {
+	q.kind = k
+	return term{kind: k, cell: q, eval: func(e *evaluation) value {
+		cell, canonical := q.read(e)
+		switch {
+		case cell.cause == "" && cell.text == "":
 			return unknown("The entry in the list %s has no value in the column %s.", q.list, q.column)
-		} else if v, ok := parseCell(k, cell.text); ok {
+		case cell.cause != "" || k == kindText:
+			return cell
+		}
+		if v, ok := parseCanonical(k, canonical); ok {
 			return v
 		}
 		return unknown("The entry in the list %s has an invalid or ambiguous value in the column %s.", q.list, q.column)
-	})
-	t.cell = q
-	return t
+	}}
 }
 
 // recordMatch returns equality, the term of field == cell. If the operands are a field and a cell whose key is another
@@ -144,7 +170,7 @@ func recordMatch(equality, field, cell term) term {
 	q.equatedField = field.field
 	return term{kind: kindBool, eval: func(e *evaluation) value {
 		v := equality.eval(e)
-		if v.cause == "" && v.truth && e.row == nil && q.isDistinctive(e) {
+		if v.cause == "" && v.truth && e.row == nil && e.assumed == nil && q.isDistinctive(e) {
 			e.matches = append(e.matches, Match{List: q.list, KeyField: q.key.field, Field: field.field})
 		}
 		return v
@@ -155,19 +181,19 @@ func recordMatch(equality, field, cell term) term {
 // entries share, such as a town, would match a misread key too.
 func (q *cellQuery) isDistinctive(e *evaluation) bool {
 	const maxKeyLength = 40
-	list, row, v := e.lookUp(q.list, q.key)
-	column, key := ColumnIndex(list.Columns(), q.column), []rune(strings.ToUpper(v.text))
+	list, row, v := e.lookUp(q.list, q.key, false)
+	column, key := ColumnIndex(list.Columns(), q.column), []rune(strings.ToUpper(textmatch.Plain(v.text)))
 	if len(key) > maxKeyLength || list.Columns()[column] == list.KeyColumn() {
 		return false
 	}
-	cell := foldText(row[column])
+	cell := textmatch.Key(list.Rows()[row][column])
 	for i, original := range key {
 		replacements := "0123456789"
 		if !unicode.IsDigit(original) {
 			replacements += "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 		}
 		for _, key[i] = range replacements {
-			if other, ok := list.Row(string(key)); ok && key[i] != original && foldText(other[column]) == cell {
+			if other, ok := list.Row(string(key)); ok && key[i] != original && textmatch.Key(other[column]) == cell {
 				return false
 			}
 		}

@@ -9,7 +9,9 @@ import (
 func (c *compiler) compileUnary(n *ast.UnaryNode) (term, error) {
 	switch n.Operator {
 	case "not", "!":
+		c.negations++
 		t, err := c.compileAs(kindBool, n.Node)
+		c.negations--
 		return term{kind: kindBool, eval: func(e *evaluation) value {
 			before := e.unknownKey
 			v := t.eval(e)
@@ -37,6 +39,10 @@ func (c *compiler) compileBinary(n *ast.BinaryNode) (term, error) {
 	case "in":
 		return c.compileIn(n)
 	}
+	if n.Operator == "!=" || n.Operator == "==" && (isDenial(n.Left) || isDenial(n.Right)) {
+		c.negations++
+		defer func() { c.negations-- }()
+	}
 	left, err := c.compile(n.Left)
 	if err != nil {
 		return left, err
@@ -52,6 +58,18 @@ func (c *compiler) compileBinary(n *ast.BinaryNode) (term, error) {
 		return calculate(n, left, right)
 	}
 	return term{}, errUnsupported(n.Operator)
+}
+
+// isDenial reports whether node is false or "no".
+func isDenial(node ast.Node) bool {
+	switch n := node.(type) {
+	case *ast.BoolNode:
+		return !n.Value
+	case *ast.StringNode:
+		v, ok := parseCanonical(kindBool, n.Value)
+		return ok && !v.truth
+	}
+	return false
 }
 
 // connect joins conditions with or if decisive is true, and otherwise with and.

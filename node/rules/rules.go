@@ -5,6 +5,7 @@
 package rules
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -41,6 +42,8 @@ type rule struct {
 	cells      []*cellQuery
 	references []reference
 	err        error // why the rule does not compile
+	// notationErr states why the check is ambiguous. Such a rule may compile, but it never passes.
+	notationErr error
 }
 
 // Input is what rules can read.
@@ -48,6 +51,9 @@ type Input struct {
 	Fields     []doc.Field
 	ReceivedAt time.Time      // its day in its own time zone is the value of received
 	Lists      reflist.Source // nil: there are no lists
+	// IsInDoubt reports whether the page may state another value than that of a field or a table's cell. A rule cannot
+	// read such a value. nil: no value is in doubt.
+	IsInDoubt func(doc.Field) bool
 }
 
 // Failure is a rule that a document does not pass. It contains no value of the document or of a list.
@@ -56,7 +62,8 @@ type Failure struct {
 	Fields []string // the fields that the rule reads, in its order
 	// Cause is a sentence that explains why the rule could not be evaluated. It is empty if the condition is false.
 	Cause string
-	// List and KeyField are set if the list has no entry for the value of the field, which may be a table's "rows.column".
+	// List and KeyField are set if the list has no entry for the value of the field, or has a similar one. The field may
+	// be a table's "rows.column".
 	List, KeyField string
 	// Digest changes with the check, with the cause, and with each value of the document that the rule reads.
 	Digest string
@@ -72,17 +79,35 @@ type Outcome struct {
 }
 
 // Compile returns the rules of t, or an Invalid error for the first rule that cannot run. Lists need not exist.
-func Compile(t doc.Type) (*Set, error) {
+func Compile(t doc.Type) (*Set, error) { return CompileUpdate(t, nil) }
+
+// CompileUpdate is like Compile for a type that replaces one with the stored rules. It tolerates the ambiguous notation of a
+// stored rule, so that the type's other settings can still be changed. That rule keeps failing.
+func CompileUpdate(t doc.Type, stored []doc.Rule) (*Set, error) {
 	if len(t.Rules) > MaxRules {
 		return nil, doc.Errorf(doc.Invalid, "the type has %d rules, and the limit is %d: remove or combine some", len(t.Rules), MaxRules)
 	}
 	s := Of(t)
 	for i, r := range s.rules {
-		if r.err != nil {
-			return nil, doc.Errorf(doc.Invalid, "rule %d: %w", i+1, r.err)
+		err := r.err
+		if !slices.Contains(stored, r.Rule) {
+			err = cmp.Or(r.notationErr, err)
+		}
+		if err != nil {
+			return nil, doc.Errorf(doc.Invalid, "rule %d: %w", i+1, err)
 		}
 	}
 	return s, nil
+}
+
+// Invalid returns the 1-based numbers of the rules that fail on every document, because Compile refuses them.
+func (s *Set) Invalid() (numbers []int) {
+	for i, r := range s.rules {
+		if r.err != nil || r.notationErr != nil {
+			numbers = append(numbers, i+1)
+		}
+	}
+	return numbers
 }
 
 // compiled caches sets by everything that their compilation depends on.
@@ -138,6 +163,7 @@ func compileRule(t doc.Type, source doc.Rule) *rule {
 		r.err = invalid("the message has more than %d characters: shorten it", MaxMessageLength)
 	default:
 		r.condition, r.err = c.compileCheck()
+		r.notationErr = c.checkNotation()
 	}
 	if r.err == nil && strings.TrimSpace(r.Message) == "" {
 		r.err = invalid("the message is empty: write what a reviewer reads if the check fails")
@@ -166,11 +192,7 @@ func (s *Set) Evaluate(ctx context.Context, in Input) (Outcome, error) {
 	var outcome Outcome
 	e := &evaluation{ctx: ctx, Input: in}
 	for _, r := range s.rules {
-		e.unknownKey, e.matches = Match{}, nil
-		v := unknown("The rule does not fit the fields of the type.")
-		if r.err == nil {
-			v = r.condition.eval(e)
-		}
+		v := e.evaluate(r)
 		if v.cause == "" && v.truth {
 			outcome.Matches = append(outcome.Matches, e.matches...)
 			continue
@@ -181,6 +203,22 @@ func (s *Set) Evaluate(ctx context.Context, in Input) (Outcome, error) {
 		})
 	}
 	return outcome, e.err
+}
+
+// evaluate returns the result of r.
+func (e *evaluation) evaluate(r *rule) value {
+	e.unknownKey, e.matches, e.openKeys = Match{}, nil, nil
+	switch {
+	case r.notationErr != nil:
+		return unknown("The rule has an ambiguous number or a comment, and must be corrected in the type.")
+	case r.err != nil:
+		return unknown("The rule does not fit the fields of the type.")
+	}
+	v := r.condition.eval(e)
+	if v.cause == "" && v.truth && len(e.openKeys) > 0 {
+		return e.checkSimilar(r.condition)
+	}
+	return v
 }
 
 // ReadsSameValues reports whether the rule with index i reads the same values in a and in b.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/extract/core/celltype"
 )
 
 type lists map[string]*reflist.List
@@ -46,7 +47,17 @@ func input(t testing.TB, moreRows int) Input {
 	for i := range moreRows {
 		rows = append(rows, []string{fmt.Sprintf("%06d", 5000+i), fmt.Sprint("Patient ", i), "Bonn", "", "", "", "", ""})
 	}
-	patients, err := reflist.New([]string{"number", "Name", "town", "Date of birth", "since", "budget", "limit", "note"}, "number", rows)
+	columns := []string{"number", "Name", "town", "Date of birth", "since", "budget", "limit", "note"}
+	var schema reflist.Schema
+	for k := range columns {
+		var cells []string
+		for _, row := range rows {
+			cells = append(cells, row[k])
+		}
+		column, _ := celltype.Decide(celltype.Input{Cells: cells})
+		schema.Columns = append(schema.Columns, column)
+	}
+	patients, err := reflist.NewTyped(columns, "number", rows, schema)
 	if err != nil {
 		t.Fatal(err)
 	}

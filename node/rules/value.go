@@ -4,16 +4,13 @@ import (
 	"context"
 	"fmt"
 	"math/big"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
-	"golang.org/x/text/cases"
-	"golang.org/x/text/unicode/norm"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
+	"github.com/recto-edge/recto/node/doc/textmatch"
 )
 
 // kind is the static type of a term.
@@ -33,6 +30,8 @@ type value struct {
 	number *big.Rat // for a date, the days since 1970
 	truth  bool
 	cause  string // if set, there is no result
+
+	reading reflist.Reading // of a field's text
 }
 
 func unknown(format string, args ...any) value { return value{cause: fmt.Sprintf(format, args...)} }
@@ -62,6 +61,8 @@ type evaluation struct {
 
 	unknownKey Match // of the current rule
 	matches    []Match
+	openKeys   []openKey
+	assumed    map[entryID]int // the rows that keys stand for, during checkSimilar
 }
 
 func kindOf(spec doc.FieldSpec) kind {
@@ -76,15 +77,18 @@ func kindOf(spec doc.FieldSpec) kind {
 	return kindText
 }
 
-// valueIn returns the value of the first field with the given name, or "".
-func valueIn(fields []doc.Field, name string) string {
+// fieldIn returns the first field with the given name, or an empty field.
+func fieldIn(fields []doc.Field, name string) *doc.Field {
 	for i := range fields {
 		if fields[i].Name == name {
-			return fields[i].Value
+			return &fields[i]
 		}
 	}
-	return ""
+	return &doc.Field{}
 }
+
+// valueIn returns the value of the first field with the given name, or "".
+func valueIn(fields []doc.Field, name string) string { return fieldIn(fields, name).Value }
 
 const maxDigits = 40
 
@@ -113,48 +117,6 @@ func dayOf(t time.Time) value {
 	return value{number: big.NewRat(time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC).Unix()/secondsPerDay, 1)}
 }
 
-// The notations of numbers in lists: with a decimal point, and with a decimal comma.
-var (
-	pointNumber = regexp.MustCompile(`^-?(\d+|[1-9]\d{0,2}([,'’ ]\d{3})+)(\.\d+)?$`)
-	commaNumber = regexp.MustCompile(`^-?(\d+|[1-9]\d{0,2}([.'’ ]\d{3})+)(,\d+)?$`)
-
-	fromPoint = strings.NewReplacer(",", "", "'", "", "’", "", " ", "")
-	fromComma = strings.NewReplacer(".", "", "'", "", "’", "", " ", "", ",", ".")
-
-	cellDateLayouts = []string{time.DateOnly, time.DateTime, "2006-01-02T15:04:05", "2006/1/2", "2.1.2006", "2/1/2006", "1/2/2006", "2-1-2006", "1-2-2006"}
-)
-
-// parseCell converts a cell of a list. It reports false unless all notations that fit the cell give the same value.
-func parseCell(k kind, s string) (value, bool) {
-	var readings []string
-	switch s = norm.NFKC.String(s); k {
-	case kindNumber:
-		if pointNumber.MatchString(s) {
-			readings = append(readings, fromPoint.Replace(s))
-		}
-		if commaNumber.MatchString(s) {
-			readings = append(readings, fromComma.Replace(s))
-		}
-	case kindDate:
-		for _, layout := range cellDateLayouts {
-			if t, err := time.Parse(layout, s); err == nil {
-				readings = append(readings, t.Format(time.DateOnly))
-			}
-		}
-	default:
-		readings = []string{s}
-	}
-	if readings = slices.Compact(readings); len(readings) != 1 {
-		return value{}, false
-	}
-	return parseCanonical(k, readings[0])
-}
-
-// foldText returns s without the differences of case and spacing.
-func foldText(s string) string {
-	return cases.Fold().String(strings.Join(strings.Fields(norm.NFKC.String(s)), ""))
-}
-
 func isEqual(k kind, a, b value) bool {
 	switch k {
 	case kindNumber, kindDate:
@@ -162,7 +124,7 @@ func isEqual(k kind, a, b value) bool {
 	case kindBool:
 		return a.truth == b.truth
 	}
-	return a.text == b.text || foldText(a.text) == foldText(b.text)
+	return textmatch.Equal(a.text, b.text)
 }
 
 // bounded returns n as a value, unless further arithmetic on n would be too costly.

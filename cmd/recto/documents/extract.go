@@ -37,9 +37,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
 	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
-	lists := fileLists{}
-	o.Lists = lists
-	fs.Func("list", "reference list for the rules of a type, as `NAME=FILE`, with the key in its first column; repeatable", lists.add)
+	lists := registerLists(fs, &o)
 	explain := fs.String("explain", "", explainUsage)
 	fs.Bool("json", false, "print one JSON object per line; with --schema, it has the doubts, and each value's status, page, box and evidence")
 	fs.BoolVar(&result.isShort, "short", false, shortUsage)
@@ -80,6 +78,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		if o.Schema, err = loadSchema(s, *schema); err != nil {
 			return err
 		}
+	}
+	if err := lists.load(o, s.Err); err != nil {
+		return s.UsageError(err.Error())
 	}
 	if len(llm.models) > 0 {
 		model, openErr := llm.open(ctx, s, &o)

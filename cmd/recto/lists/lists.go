@@ -34,15 +34,16 @@ var Lists = cli.Command{
 }
 
 func run(ctx context.Context, s cli.Session, args []string) error {
-	var options reflist.ImportOptions
+	options := reflist.ImportOptions{Formats: reflist.Formats{}}
 	var limit int
-	var force bool
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&options.Key, "key-column", "", "import: name or heading of the key `column` (default: as before, or the first column)")
 		cli.EncodingVar(fs, &options.Encoding, "import: `name` of the character encoding of a text file, such as windows-1250 (default: declared or UTF-8)")
+		fs.Func("column-format", "import: `COLUMN=FORMAT`, with text, decimal-point, decimal-comma, day-first, month-first or yes-no; repeatable",
+			options.Formats.Set)
 		fs.BoolVar(&options.DryRun, "dry-run", false, "import: check and describe the file, but store nothing")
 		fs.IntVar(&limit, "limit", 20, "show: print at most this `number` of entries, up to 1000")
-		fs.BoolVar(&force, "force", false, "rm: delete the list even if rules use it, which then fail")
+		fs.BoolVar(&options.Force, "force", false, "import, rm: remove more than a fifth of the entries, or delete a list that rules use, which then fail")
 	})
 	if err != nil {
 		return err
@@ -58,7 +59,7 @@ func run(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 3 && rest[0] == "scope":
 		return setScope(ctx, s, c, rest[1], rest[2])
 	case len(rest) == 2 && rest[0] == "rm":
-		if err := c.DeleteReferenceList(ctx, rest[1], force); err != nil {
+		if err := c.DeleteReferenceList(ctx, rest[1], options.Force); err != nil {
 			return err
 		}
 		return s.Report(cli.Result{"name": rest[1], "removed": true}, "the list %s was deleted\n", rest[1])
@@ -93,12 +94,17 @@ func showList(ctx context.Context, s cli.Session, c *client.Client, name string,
 	terminal.Fprintf(s.Out, "%s: %d entries, key column %s, imported %s\n", l.Name, l.Count, l.Key, l.ImportedAt.Local().Format(time.DateTime))
 	usedBy := cmp.Or(strings.Join(l.UsedBy, ", "), "none")
 	terminal.Fprintf(s.Out, "types whose rules use it: %s\ntypes whose users see it: %s\n", usedBy, cmp.Or(strings.Join(l.VisibleTo, ", "), usedBy))
-	return printRows(s, l.Columns, entries.Rows)
+	return printRows(s, l, entries.Rows)
 }
 
-func printRows(s cli.Session, columns []string, rows [][]string) error {
+// printRows prints the names of a list's columns, their types, and rows.
+func printRows(s cli.Session, l reflist.Info, rows [][]string) error {
+	var types []string
+	for _, t := range l.Types {
+		types = append(types, "("+describeType(t)+")")
+	}
 	w := tabwriter.NewWriter(s.Out, 0, 4, 2, ' ', 0)
-	for _, row := range append([][]string{columns}, rows...) {
+	for _, row := range append([][]string{l.Columns, types}, rows...) {
 		for _, cell := range row {
 			terminal.Fprintf(w, "  %s\t", cli.Clip(cell, 40))
 		}
@@ -140,30 +146,15 @@ func importList(ctx context.Context, s cli.Session, c *client.Client, name, path
 	if err != nil {
 		return err
 	}
-	printWarnings(s, out)
+	PrintWarnings(s.Err, name, out)
 	if s.JSON() {
 		return cli.PrintJSON(s.Out, out)
 	}
 	if o.DryRun {
 		terminal.Fprintf(s.Out, "%s: %d entries would replace %d; the key column is %s\n", name, out.List.Count, out.Replaces, out.List.Key)
-		return printRows(s, out.List.Columns, out.First)
+		return printRows(s, out.List, out.First)
 	}
 	terminal.Fprintf(s.Out, "%s: imported %d entries (before: %d); the key column is %s\ncolumns: %s\n",
-		name, out.List.Count, out.Replaces, out.List.Key, strings.Join(out.List.Columns, ", "))
+		name, out.List.Count, out.Replaces, out.List.Key, describeColumns(out.List))
 	return nil
-}
-
-// printWarnings reports what an import guessed or left out.
-func printWarnings(s cli.Session, out reflist.Import) {
-	if e := out.Encoding; e != nil && e.Guessed {
-		terminal.Fprintf(s.Err, "Warning: the character encoding was guessed as %s, which gives %q. Confirm or change it with --encoding.\n",
-			e.Name, strings.Join(e.Examples, "; "))
-	}
-	if out.Skipped > 0 {
-		terminal.Fprintf(s.Err, "Warning: %d rows are hidden, are struck out or state totals, and were left out; the first in line %d.\n",
-			out.Skipped, out.SkippedLines[0])
-	}
-	if len(out.OtherSheets) > 0 {
-		terminal.Fprintf(s.Err, "Warning: only the first sheet, %q, was read.\n", out.Sheet)
-	}
 }

@@ -28,7 +28,7 @@ var homes = map[string][]string{
 	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
 	"github.com/getkin/kin-openapi":       {"node/api"},
 	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
-	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/sys/charset", "node/store/search", "node/export/datev", "node/extract/jsonschema", "node/export/filename", "node/rules"},
+	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/sys/charset", "node/store/search", "node/export/datev", "node/extract/jsonschema", "node/export/filename"},
 	"github.com/expr-lang/":               {"node/rules"},
 	"github.com/santhosh-tekuri/":         {"node/extract/jsonschema"},
 	"github.com/fsnotify/":                {"node/intake"},

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/reflist"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/result"
 	"github.com/recto-edge/recto/node/rules"
 	"github.com/recto-edge/recto/ui"
 )
@@ -42,7 +43,7 @@ func (p *TypePage) testRules(r *api.Request, t doc.Type, view *ui.TypeRules) err
 			continue
 		}
 		view.Documents++
-		in := rules.Input{Fields: typechange.WithCurrentNames(rec, t).Result.Fields, ReceivedAt: rec.ReceivedAt.Local(), Lists: p.Lists}
+		in := result.RuleInput(typechange.WithCurrentNames(rec, t).Result.Fields, rec.ReceivedAt, p.Lists)
 		failures := set.Judge(r.Context(), in)
 		for i, row := range view.Rows {
 			if k := slices.IndexFunc(failures, func(f rules.Failure) bool { return f.Rule == ruleOf(row) }); k >= 0 {

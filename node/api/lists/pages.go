@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
@@ -96,12 +97,16 @@ func (h Handlers) submitImportForm(r *api.Request) error {
 	}
 	name := form.Get("list")
 	o := reflist.ImportOptions{File: api.CleanFileName(form.Get("file")), Key: form.Get("key"), Encoding: form.Get("encoding")}
+	if o.Formats, err = chosenFormats(form); err != nil {
+		return h.renderLists(r, nil, err)
+	}
 	if o.DryRun = form.Get("do") != "import" || !h.wasPreviewed(r, form); !o.DryRun {
 		r.SetAuditAction(actionImport)
+		o.Force = form.Get("force") != "" && form.Get("key") == form.Get("shown_key") // another key removes other entries
 	}
 	out, err := h.runImport(r, name, content, o)
 	if r.Audit(err) != nil || o.DryRun {
-		preview := &ui.ReferenceImport{Import: out, Name: name, File: o.File, Upload: upload}
+		preview := &ui.ReferenceImport{Import: out, Name: name, File: o.File, Upload: upload, Formats: o.Formats}
 		if out.Encoding == nil && o.Encoding != "" { // so that the user can choose another
 			preview.Encoding = &doc.ListEncoding{Name: o.Encoding}
 		}
@@ -109,6 +114,15 @@ func (h Handlers) submitImportForm(r *api.Request) error {
 	}
 	h.Store.DiscardUpload(r.Context(), upload)
 	return r.Redirect(pagePath + "/" + name)
+}
+
+// chosenFormats returns the formats of columns that a user has chosen in the form of a preview.
+func chosenFormats(form url.Values) (reflist.Formats, error) {
+	formats := reflist.Formats{}
+	if form.Get("encoding") != form.Get("shown_encoding") && form.Get("shown_encoding") != "" {
+		return formats, nil // the names of the columns may change
+	}
+	return formats, formats.Set(strings.Join(form["format"], ","))
 }
 
 // wasPreviewed reports whether the user has seen the effect of form: its encoding, and the list that it replaces.

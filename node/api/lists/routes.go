@@ -56,6 +56,9 @@ func (h Handlers) Routes() []api.Route {
 				{Name: "name", About: "File name of the list."},
 				{Name: "key_column", About: "Name or heading of the key column. Default: that of the replaced list, or else the first column."},
 				api.EncodingParameter(),
+				{Name: "column_formats", About: "Formats of columns, such as born=day-first,fee=decimal-comma. A format is text, decimal-point, " +
+					"decimal-comma, day-first, month-first or yes-no. Default: as the cells show, or else as in the last import."},
+				{Name: "force", About: "Import the file even if that removes more than a fifth of the list's entries.", Schema: openapi3.NewBoolSchema()},
 				{Name: "dry_run", About: "Check and describe the file, but store nothing.", Schema: openapi3.NewBoolSchema()},
 			}},
 		{Method: "PUT", Path: path + "/access", Perm: auth.TypesWrite, Action: actionAccess, Summary: "Set which access scopes see a reference list",
@@ -94,7 +97,13 @@ func (h Handlers) importList(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	o := reflist.ImportOptions{File: file, Key: r.Query("key_column"), Encoding: r.Query("encoding"), DryRun: r.QueryBool("dry_run")}
+	o := reflist.ImportOptions{
+		File: file, Key: r.Query("key_column"), Encoding: r.Query("encoding"), Formats: reflist.Formats{},
+		DryRun: r.QueryBool("dry_run"), Force: r.QueryBool("force"),
+	}
+	if err := o.Formats.Set(strings.Clone(r.Query("column_formats"))); err != nil {
+		return err
+	}
 	out, err := h.runImport(r, listName(r), content, o)
 	if err != nil {
 		return err
@@ -119,7 +128,7 @@ func (h Handlers) runImport(r *api.Request, name string, content []byte, o refli
 	if o.DryRun {
 		r.SetAuditAction(actionPreview)
 	} else if err == nil {
-		r.SetAuditDetail(fmt.Sprintf("entries=%d replaced=%d", out.List.Count, out.Replaces))
+		r.SetAuditDetail(fmt.Sprintf("entries=%d replaced=%d removed=%d", out.List.Count, out.Replaces, out.Removes))
 	}
 	return out, err
 }

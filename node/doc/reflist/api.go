@@ -8,17 +8,32 @@ import (
 
 // Info describes a stored list, without its entries.
 type Info struct {
-	Name       string    `json:"name"`
-	Columns    []string  `json:"columns"`
-	Key        string    `json:"key"`
-	Count      int       `json:"count"`
-	File       string    `json:"file,omitempty"`
-	ImportedAt time.Time `json:"imported_at"`
-	ImportedBy string    `json:"imported_by,omitempty"`
+	Name       string       `json:"name"`
+	Columns    []string     `json:"columns"`
+	Types      []ColumnType `json:"types,omitempty"` // by column; only with the entries of one list, or its import
+	Key        string       `json:"key"`
+	Count      int          `json:"count"`
+	File       string       `json:"file,omitempty"`
+	ImportedAt time.Time    `json:"imported_at"`
+	ImportedBy string       `json:"imported_by,omitempty"`
 	// VisibleTo names the document types whose users may see the entries. If it is empty, UsedBy applies.
 	VisibleTo []string `json:"visible_to,omitempty"`
 	// UsedBy names the document types whose rules use the list.
 	UsedBy []string `json:"used_by,omitempty"`
+}
+
+// ColumnType describes how rules read a column.
+type ColumnType struct {
+	Column   string `json:"column"`
+	Type     string `json:"type"` // Column.Type
+	Notation Format `json:"notation,omitempty"`
+}
+
+// UnreadableCells names the cells of a column that are not empty, but have no value of its type.
+type UnreadableCells struct {
+	ColumnType
+	Count int   `json:"count"`
+	Lines []int `json:"lines"` // of the first cells
 }
 
 // Infos is the response that lists the stored lists.
@@ -36,7 +51,9 @@ type ImportOptions struct {
 	File     string // the file's name
 	Key      string // a column's name or heading; by default the key of the replaced list, or else the first column
 	Encoding string
+	Formats  Formats
 	DryRun   bool
+	Force    bool // confirms an import that removes many entries
 }
 
 // Import is the result of an import or of a dry run.
@@ -45,7 +62,13 @@ type Import struct {
 	Headings []string   `json:"headings"` // as in the file, by column
 	First    [][]string `json:"first"`
 	// Replaces is the number of entries in the list of the same name, if there is one.
-	Replaces    int               `json:"replaces,omitempty"`
+	Replaces int `json:"replaces,omitempty"`
+	// Removes counts the keys of that list that the file lacks. NeedsForce is set if they are more than a fifth.
+	Removes    int               `json:"removes,omitempty"`
+	NeedsForce bool              `json:"needs_force,omitempty"`
+	Unreadable []UnreadableCells `json:"unreadable,omitempty"`
+	// HeadingLine is the line of the headings, if rows above them were left out.
+	HeadingLine int               `json:"heading_line,omitempty"`
 	Sheet       string            `json:"sheet,omitempty"`
 	OtherSheets []string          `json:"other_sheets,omitempty"`
 	Encoding    *doc.ListEncoding `json:"encoding,omitempty"`

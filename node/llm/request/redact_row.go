@@ -261,7 +261,7 @@ var (
 	// there is no leading zero as in telephone numbers.
 	amountPattern = regexp.MustCompile(`^(?:[1-9]\d{0,2}(?:\.\d{3})+,\d{2}|[1-9]\d{0,2}(?:[,'’]\d{3})+\.\d{2}|[1-9]\d?(?:,\d{2})+,\d{3}\.\d{2}|(?:0|[1-9]\d{0,4})[.,]\d{2})$`)
 	// spacedAmount matches an amount with spaces as thousands separators.
-	spacedAmount = regexp.MustCompile(`(?:^|[^\d.,\-/ ] ?|\t)([1-9]\d{0,2}(?:[ \x{a0}\x{202f}]\d{3})+[.,]\d{2})(?:[^\d.,\-/]|$)`)
+	spacedAmount = regexp.MustCompile(`(?:^|[^\d.,\-/ ] ?|\t)([1-9]\d{0,2}(?:\p{Zs}\d{3})+[.,]\d{2})(?:[^\d.,\-/]|$)`)
 	// pricePattern matches any text that ends in a number with digit groups or decimals.
 	pricePattern      = regexp.MustCompile(`\d[.,'’ ]\d{2,3}\D*$`)
 	percentagePattern = regexp.MustCompile(`^\d{1,2}(?:[.,]\d{1,2})?%$`)

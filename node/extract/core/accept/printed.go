@@ -1,6 +1,10 @@
 package accept
 
-import "github.com/recto-edge/recto/node/doc"
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
 
 // Evidence from comparing a value with its printed text. Each is a failed check, so only a reviewer can accept the value.
 // A table has the evidence of its cells.
@@ -18,4 +22,16 @@ var (
 // ConcernsReading reports whether the named check only tests how a value was read, unlike a finding about the document.
 func ConcernsReading(check string) bool {
 	return IsArithmetic(check) || check == Inexact.check || check == TwoReadings.check || check == TaxSign.check || misreadings[check]
+}
+
+// HasDoubtfulReading reports whether f is unverified, and a check shows that the page may state another value. A sum
+// that does not add up is no such check, because it does not show which of its terms is wrong.
+func HasDoubtfulReading(f doc.Field) bool {
+	if len(f.FailedChecks) == 0 || f.IsVerified() {
+		return false
+	}
+	a := load(&f)
+	return slices.ContainsFunc(a.failed, func(check string) bool {
+		return check == TwoReadings.check || ConcernsReading(check) && !IsArithmetic(check) && a.isContradiction(check)
+	})
 }

@@ -96,7 +96,7 @@ func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
 func ParseAmount(text string, n Notation) (string, error) {
 	text = strings.TrimSpace(text)
 	amount, fault := Parse(doc.Number, text, value.Hints{}, &n)
-	isBare := strings.Trim(strings.TrimPrefix(text, "-"), "0123456789.,'’ \u00a0\u202f") == ""
+	isBare := strings.Trim(strings.TrimPrefix(strings.Join(strings.Fields(text), ""), "-"), "0123456789.,'’") == ""
 	switch {
 	case isBare && fault == NoFault:
 		return amount.Value, nil

@@ -45,8 +45,8 @@ func isCurrencySignRune(r rune) bool {
 var (
 	moneyForm = locale.NewPattern(`(?i)(?:(?:\b(?:{money signs}|[a-z]{1,2}\$)|\p{Sc})\s?)?[-–−‐‑‒(]?\s?(?:(?:\b{money signs}|\p{Sc})\s?)?` +
 		`(?:\d{1,2}(?:,\d{2})+,\d{3}(?:\.\d{2})?|` + // lakhs and crores
-		`\d{1,3}(?:(?:[.'’ \x{a0}\x{202f}]\d{3})+,|(?:[,'’ \x{a0}\x{202f}]\d{3})+\.)(?:\d{4}|\d)\b|\d{1,3}[.,]\d{4}\b|` + // one or four decimals
-		`\d[\dOolIS]{0,2}(?:[.,'’ \x{a0}\x{202f}][\dOolIS]{3})+(?:\s?[.,]\s?[\dOolIS]{2})?|[\dOoIlS]*\d[\dOolIS]*(?:\s?[.,·]\s?[\dOolIS]{1,4}\d?)?|[.,][\d]{2})` +
+		`\d{1,3}(?:(?:[.'’\p{Zs}]\d{3})+,|(?:[,'’\p{Zs}]\d{3})+\.)(?:\d{4}|\d)\b|\d{1,3}[.,]\d{4}\b|` + // one or four decimals
+		`\d[\dOolIS]{0,2}(?:[.,'’\p{Zs}][\dOolIS]{3})+(?:\s?[.,]\s?[\dOolIS]{2})?|[\dOoIlS]*\d[\dOolIS]*(?:\s?[.,·]\s?[\dOolIS]{1,4}\d?)?|[.,][\d]{2})` +
 		`(?:[.,][-–—]{1,2})?\)?(?:\s?(?:{money signs}|\p{Sc})| ?(?:-|−|CR))?`)
 	// PercentForm matches a percentage and captures its number in the first group.
 	PercentForm = locale.NewPattern(`(\d{1,3}(?: ?[.,] ?\d{1,3})?)\s?(?:%|٪|{-per cent-})`)

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/textmatch"
 	"github.com/recto-edge/recto/node/extract/core/locale"
 	"github.com/recto-edge/recto/node/extract/core/pattern"
 )
@@ -59,11 +60,11 @@ func BeginsIBAN(vat string, accounts []string) bool {
 // Compact returns only the letters and digits of s, in upper case.
 func Compact(s string) string { return strings.Map(alnumOnly, strings.ToUpper(norm.NFKC.String(s))) }
 
-// CanonicalIdentifier returns s in upper case without white space and surrounding punctuation. Inner punctuation
+// CanonicalIdentifier returns textmatch.Plain(s) in upper case and without surrounding punctuation. Inner punctuation
 // is kept, because it is part of the sender's format. It returns false if the result has no letter or digit or
 // exceeds 64 bytes.
 func CanonicalIdentifier(s string) (string, bool) {
-	t := strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(s)), ""))
+	t := strings.ToUpper(textmatch.Plain(strings.ReplaceAll(s, "\u00ad", "-"))) // a PDF shows a soft hyphen
 	t = strings.Trim(t, `.,:;#*"'|<>=`)
 	if strings.HasPrefix(t, "(") && strings.HasSuffix(t, ")") {
 		t = t[1 : len(t)-1]

@@ -199,3 +199,9 @@ func BlankAttachedCurrency(text, currency string) string {
 	}
 	return text
 }
+
+// IsCurrency reports whether s is a currency sign or code, and nothing else.
+func IsCurrency(s string) bool {
+	_, ok := currencyOf(s, Hints{})
+	return ok
+}

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -67,8 +68,8 @@ func parseDecimal(s string, decimal byte) (v string, decimals int, ok bool) {
 	return strings.TrimSuffix(cmp.Or(strings.Join(groups, ""), "0")+"."+frac, "."), len(frac), true
 }
 
-// plainMarks normalises each separator in a number to a point, comma, space or apostrophe.
-var plainMarks = strings.NewReplacer("·", ".", ":", ".", ";", ".", "‚", ",", "\u00a0", " ", "\u202f", " ", "’", "'", "´", "'", "`", "'")
+// plainMarks normalises each separator in a number to a point, comma or apostrophe.
+var plainMarks = strings.NewReplacer("·", ".", ":", ".", ";", ".", "‚", ",", "’", "'", "´", "'", "`", "'")
 
 // digitGroups splits a number at its separators and returns the digit groups and the separators. groups is nil if
 // s is not a number. A trailing separator is ignored as sentence punctuation.
@@ -77,7 +78,12 @@ func digitGroups(s string) (groups []string, separators string) {
 		return nil, ""
 	}
 	if strings.Trim(s, "0123456789.,") != "" {
-		s = strings.Map(AsDigit, plainMarks.Replace(strings.TrimSpace(s)))
+		s = strings.Map(func(r rune) rune {
+			if unicode.Is(unicode.Zs, r) {
+				return ' '
+			}
+			return AsDigit(r)
+		}, plainMarks.Replace(strings.TrimSpace(s)))
 	}
 	for {
 		n := LeadingDigits(s)

@@ -1,6 +1,7 @@
 package decode
 
 import (
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -42,11 +43,13 @@ func (v *view) formFieldWords(fields []PDFField) (words []PDFWord) {
 	return words
 }
 
+var spaceCharacter = regexp.MustCompile(`\p{Zs}`)
+
 // spreadWords splits line into words and distributes them across rect, assuming equal character widths.
 func spreadWords(line string, rect PDFRect) (words []PDFWord) {
 	charWidth := (rect.X1 - rect.X0) / float64(utf8.RuneCountInString(line))
 	x := rect.X0
-	texts := strings.Split(line, " ")
+	texts := spaceCharacter.Split(line, -1)
 	direction.Reorder(texts, func(text string) string { return text }, direction.HasRightToLeft(texts[0]))
 	for i, text := range texts {
 		if i > 0 {

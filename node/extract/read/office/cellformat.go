@@ -1,6 +1,7 @@
 package office
 
 import (
+	"cmp"
 	"math"
 	"regexp"
 	"strconv"
@@ -41,13 +42,24 @@ var (
 	// bareCurrency matches a currency that is not quoted, and whose letters would otherwise stand for parts of a date.
 	bareCurrency = regexp.MustCompile(`^ *[a-z]{3} *[#0][#0?,. ']*$|^ *[#0][#0?,. ']*[a-z]{3} *$`)
 	elapsedTime  = regexp.MustCompile(`(?i)\[(?:h+|m+|s+)\]`)
-	brackets     = strings.NewReplacer("(", "", ")", "")
+	// daysAndTime matches a format that displays days, hours and minutes without a month, as a duration has them.
+	daysAndTime = regexp.MustCompile(`^[^a-z]*(dd?)[^a-z]+hh?[^a-z]*mm?[^a-z]*(?:ss?[^a-z]*)?$`)
+	// hexadecimalTag matches a locale tag whose end Excelize would read as a hexadecimal locale ID.
+	hexadecimalTag = regexp.MustCompile(`(?i)-([a-z][a-f])-[a-z]{2}\]$`)
+	brackets       = strings.NewReplacer("(", "", ")", "")
 )
+
+// localeIDs holds the Windows locale IDs of languages whose tags hexadecimalTag matches. Others get English names.
+var localeIDs = map[string]string{
+	"af": "436", "be": "423", "ca": "403", "da": "406", "de": "407", "fa": "429", "ga": "83C", "he": "40D", "id": "421", "ja": "411",
+	"ka": "437", "lb": "46E", "nb": "414", "ta": "449",
+}
 
 // formatSection is one of the parts of a format code that semicolons separate.
 type formatSection struct {
 	code         string // for Excelize
 	placeholders string // in lower case
+	duration     string // replaces code for a number that showsDays; it has daysMark in place of the days
 	operator     string // of the section's condition, if it has one
 	operand      float64
 	ink          colour.Colour // that replaces the colour of the font, or 0
@@ -78,6 +90,9 @@ func parseSection(code, masked string) formatSection {
 			s.operand, _ = strconv.ParseFloat(m[2], 64) // 0 for a malformed number
 		case literal[0] == '[' && !strings.ContainsAny(literal[1:2], "$hHmMsSD"), strings.EqualFold(literal, "[magenta]"):
 			s.ink = colour.Parse(strings.Trim(literal, "[]"))
+		case strings.HasPrefix(literal, "[$") && hexadecimalTag.MatchString(literal):
+			tag := hexadecimalTag.FindStringSubmatch(literal)
+			return strings.TrimSuffix(literal, tag[0]) + "-" + cmp.Or(localeIDs[strings.ToLower(tag[1])], "409") + "]"
 		case literal[0] != '_' && literal[0] != '*':
 			return literal
 		}
@@ -88,6 +103,9 @@ func parseSection(code, masked string) formatSection {
 	}
 	if strings.Contains(masked, "general") {
 		s.code, masked = general.ReplaceAllString(s.code, "0.##########"), "0.##########"
+	}
+	if days := daysAndTime.FindStringSubmatchIndex(strings.ToLower(maskLiterals(s.code))); days != nil {
+		s.duration = s.code[:days[2]] + `"` + daysMark + `"` + s.code[days[3]:]
 	}
 	if strings.Contains(masked, "d") && strings.Contains(masked, "m") || systemDate.MatchString(code) {
 		label, _, _ := strings.Cut(strings.TrimPrefix(code, `"`), `"`)
@@ -114,6 +132,15 @@ func (s formatSection) isDate() bool {
 	hasClock := strings.ContainsAny(s.placeholders, "hs")
 	return s.isTime() && !elapsedTime.MatchString(s.code) && (!hasClock || strings.ContainsAny(s.placeholders, "yd"))
 }
+
+// daysMark stands for the days of a duration, which Excelize would display as the day of a month.
+const daysMark = "§"
+
+// showsDays reports whether s displays x as a duration with days. A larger number is a date.
+func (s formatSection) showsDays(x float64) bool { return s.duration != "" && math.Abs(x) < 32 }
+
+// isDuration reports whether s displays x as a time or a duration, which may be negative.
+func (s formatSection) isDuration(x float64) bool { return s.isTime() && !s.isDate() || s.showsDays(x) }
 
 // appliesTo reports whether x meets the condition of s. It is true if s has no condition.
 func (s formatSection) appliesTo(x float64) bool {
@@ -184,7 +211,9 @@ func chooseSection(x float64, sections []formatSection) (chosen int) {
 // formatNumber formats x by the section with the index chosen.
 func (f *cellFormatter) formatNumber(x float64, sections []formatSection, chosen int) string {
 	const lastDate = 2_958_466
-	if s := sections[chosen]; s.isTime() && (x < 0 || x >= lastDate) || strings.Contains(s.placeholders, "@") {
+	s := sections[chosen]
+	isNegativeDate := x < 0 && (!f.uses1904 || !s.isDuration(x)) // Excel displays negative times only in the 1904 system
+	if s.isTime() && (isNegativeDate || math.Abs(x) >= lastDate) || strings.Contains(s.placeholders, "@") {
 		return formatGeneral(x)
 	}
 	text := f.applySection(sections[chosen], math.Abs(x))
@@ -206,6 +235,12 @@ func (f *cellFormatter) applySection(s formatSection, x float64) string {
 	const daysUntil1904 = 1462
 	if s.digits != nil {
 		return strings.Join(strings.Fields(s.digits.format(x)), " ")
+	}
+	if s.showsDays(x) {
+		const secondsPerDay = 24 * 60 * 60
+		seconds := int(math.Round(x * secondsPerDay))
+		text := f.apply(s.duration, float64(seconds%secondsPerDay)/secondsPerDay, formatGeneral(x))
+		return strings.Replace(text, daysMark, strconv.Itoa(seconds/secondsPerDay), 1)
 	}
 	if f.uses1904 && s.isDate() {
 		x += daysUntil1904

@@ -27,7 +27,7 @@ type placeholder struct {
 var formatTokens = regexp.MustCompile(`(?s)"[^"]*"|\\.|\[[^\]]*\]|.`)
 
 // thousandsSeparators are the characters that programs put between groups of digits.
-const thousandsSeparators = " \u00a0\u202f\u2009'’`´.,"
+const thousandsSeparators = " \u00a0\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000'’`´.,"
 
 // parseDigitPattern parses a section of a format code, without colours, conditions and padding.
 func parseDigitPattern(code string) *digitPattern {

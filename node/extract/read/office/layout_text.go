@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // fontSize returns the font size of b in points, clamped to 6..28.
@@ -103,33 +104,69 @@ func (l *layout) placeLine(b *Block, offset int, line string, left, right, y flo
 	f, size := faceOf(b.Fixed), fontSize(*b)
 	first, x, base := len(l.words), left, y+size
 	stop, space := 0, f.width(" ", size)
+	var buffer [maxNumberWords][2]int
 	for i, piece := range strings.Split(line, "\t") {
 		if i > 0 {
 			x = b.advanceTab(&stop, f, size, piece, left, x, right)
 		}
-		for k, word := range strings.Split(piece, " ") {
+		for k, group := range strings.Split(piece, " ") {
 			if k > 0 {
 				x += space
 			}
-			for end := offset + len(word); offset < end && l.exceeded == nil; {
-				style, length := b.styleAt(offset, end)
-				w := newWord(b, b.Text[offset:offset+length], x, base)
-				if x+w.Width > right+1 && len(l.words) > first {
+			words, start := appendWords(buffer[:0], group), offset
+			wrap := func(width float64) {
+				if x+width > right+1 && len(l.words) > first {
 					l.alignLine(b.Align, first, x, right)
-					first, base = len(l.words), base+size*leading
-					w.X, w.Y = left, base
+					first, x, base = len(l.words), left, base+size*leading
 				}
-				if w.Style, w.offset = style, offset; b.number != "" && offset >= b.labelBytes && strings.ContainsAny(w.Text, "0123456789") {
-					w.Number = b.number
-				}
-				l.addWord(w)
-				x, offset = w.X+w.Width, offset+length
 			}
-			offset++
+			if len(words) > 1 && len(words) <= maxNumberWords { // a number stays on one line
+				wrap(f.width(group, size))
+			}
+			for n, word := range words {
+				if n > 0 {
+					x += space
+				}
+				for at, end := start+word[0], start+word[1]; at < end && l.exceeded == nil; {
+					style, length := b.styleAt(at, end)
+					w := newWord(b, b.Text[at:at+length], x, base)
+					if len(words) == 1 || len(words) > maxNumberWords {
+						wrap(w.Width)
+					}
+					if w.X, w.Y, w.Style, w.offset = x, base, style, at; b.number != "" && at >= b.labelBytes && strings.ContainsAny(w.Text, "0123456789") {
+						w.Number = b.number
+					}
+					l.addWord(w)
+					x, at = w.X+w.Width, at+length
+				}
+			}
+			offset += len(group) + 1
 		}
 	}
 	l.alignLine(b.Align, first, x, right)
 	return base + size*(leading-1)
+}
+
+// maxNumberWords is the number of words in a long amount with its currency.
+const maxNumberWords = 8
+
+// appendWords appends the byte ranges of the words in text, which has no ordinary space. Any other space beside a digit
+// separates words too, so that a number is read alike whichever space groups its digits. The wide space of East Asian
+// scripts also aligns columns, so it counts only between two digits.
+func appendWords(words [][2]int, text string) [][2]int {
+	start, previous := 0, rune(0)
+	for at, r := range text {
+		if r >= utf8.RuneSelf && unicode.Is(unicode.Zs, r) {
+			end := at + utf8.RuneLen(r)
+			next, _ := utf8.DecodeRuneInString(text[end:])
+			follows, precedes := unicode.IsDigit(previous), unicode.IsDigit(next)
+			if follows && precedes || (follows || precedes) && r != '\u3000' {
+				words, start = append(words, [2]int{start, at}), end
+			}
+		}
+		previous = r
+	}
+	return append(words, [2]int{start, len(text)})
 }
 
 // advanceTab returns the x position at which text starts when it follows a tab character at position x. left and

@@ -2,9 +2,11 @@ package office
 
 import (
 	"archive/zip"
+	"bytes"
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"net/url"
 	"path"
@@ -28,13 +30,15 @@ type officePackage struct {
 	bytesLeft    uint64               // bytes that may still be unpacked
 	maxPartBytes uint64               // maximum size of one part
 	limits       markup.Limits        // XML limits for one part
+	// maxSharedText limits the bytes of a workbook's shared strings. maxToken, unless it is 0, limits those of one text.
+	maxSharedText, maxToken int
 
 	pictures map[*zip.File]Picture // the images that have been measured
 }
 
 func newOfficePackage(z *zip.Reader) *officePackage {
 	p := &officePackage{z: z, parts: map[string]*zip.File{}, bytesLeft: MaxUnpacked, maxPartBytes: maxPartBytes, limits: markup.Limits{Elements: maxElements, Depth: maxXMLDepth, Text: maxText}}
-	p.pictures = map[*zip.File]Picture{}
+	p.pictures, p.maxSharedText = map[*zip.File]Picture{}, MaxUnpacked
 	var declared uint64
 	for _, f := range slices.Backward(z.File) { // the first of two entries with the same name wins
 		p.parts[partName(f)] = f
@@ -50,6 +54,7 @@ func newOfficePackage(z *zip.Reader) *officePackage {
 func newDataPackage(z *zip.Reader) *officePackage {
 	p := newOfficePackage(z)
 	p.maxPartBytes, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
+	p.maxToken = maxText
 	return p
 }
 
@@ -74,7 +79,7 @@ func (p *officePackage) decodePart(name string, read func(*xml.Decoder) error) e
 	rc, err := f.Open()
 	if err == nil {
 		defer rc.Close()
-		err = read(xml.NewDecoder(rc))
+		err = read(xml.NewDecoder(&tokenLimiter{r: rc, limit: p.maxToken}))
 	}
 	switch {
 	case errors.Is(err, markup.ErrDepth):
@@ -89,6 +94,22 @@ func (p *officePackage) decodePart(name string, read func(*xml.Decoder) error) e
 		return fmt.Errorf("%w: %s: %w", ErrDamaged, name, err)
 	}
 	return nil
+}
+
+// tokenLimiter fails when XML has more than limit bytes between two tags, because a decoder holds each text whole.
+type tokenLimiter struct {
+	r           io.Reader
+	limit, size int
+}
+
+func (t *tokenLimiter) Read(b []byte) (int, error) {
+	n, err := t.r.Read(b)
+	if bytes.IndexByte(b[:n], '<') >= 0 {
+		t.size = 0
+	} else if t.size += n; t.limit > 0 && t.size > t.limit {
+		return 0, ErrTextSize
+	}
+	return n, err
 }
 
 // parsePart parses the named part into an XML tree. It returns nil if the part is missing.

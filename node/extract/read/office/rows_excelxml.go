@@ -101,6 +101,12 @@ func (r *excelXMLReader) property(id, element, attribute string) string {
 	return ""
 }
 
+// namedFormats maps the names that Excel 2003 XML writes in place of the codes of some number formats to those codes.
+var namedFormats = map[string]string{
+	"General Number": "", "Fixed": "0.00", "Standard": "0.00", "Currency": "0.00", "Euro Currency": "0.00", "Scientific": "0.00E+00",
+	"Percent": "0.00%", "Yes/No": "", "True/False": "", "On/Off": "",
+}
+
 // convertValue converts a Cell element whose style has the given ID.
 func (r *excelXMLReader) convertValue(cell *markup.Node, style string) Value {
 	data := cell.First("Data")
@@ -113,8 +119,9 @@ func (r *excelXMLReader) convertValue(cell *markup.Node, style string) Value {
 	v := newValue([]Block{text.paragraph(Block{})}, false)
 	v.Failed = data.Attr("Type") == "Error"
 	if x, err := strconv.ParseFloat(strings.TrimSpace(v.Text), 64); err == nil && data.Attr("Type") == "Number" {
-		if v.IsNumber, v.Number, v.Format = true, x, r.property(style, "NumberFormat", "Format"); len(v.Format) > maxFormatLength {
-			v.Format = ""
+		v.IsNumber, v.Number, v.Format = true, x, r.property(style, "NumberFormat", "Format")
+		if code, isNamed := namedFormats[v.Format]; isNamed || len(v.Format) > maxFormatLength {
+			v.Format = code
 		}
 	}
 	return v

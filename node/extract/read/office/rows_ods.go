@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"cmp"
 	"encoding/xml"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -105,10 +106,22 @@ func (r *odsRowReader) convertValue(cell *markup.Node, style string) Value {
 	case err == nil:
 		if v = v.withText(cell.Attr("value")); strings.HasPrefix(shown, "0") && strings.Trim(shown, "0123456789") == "" {
 			v.Format = strings.Repeat("0", len(shown))
+		} else if cell.Attr("value-type") == "percentage" {
+			v.Format = "0%"
+		} else if isDisplayedAsCode(shown, x) {
+			return v.withText(shown)
 		}
 		v.IsNumber, v.Number, v.Failed = true, x, false
 	case stored != "":
 		v = v.withText(stored)
 	}
 	return v
+}
+
+// codeText matches digits that dashes, slashes or brackets divide, or that follow letters and such a mark.
+var codeText = regexp.MustCompile(`^[\pL\d(][\pL\d ]*(?:[-/)] ?\d[\d ]*)+$`)
+
+// isDisplayedAsCode reports whether text has the digits of the whole number x in the form of a code, such as 123-45-6789.
+func isDisplayedAsCode(text string, x float64) bool {
+	return codeText.MatchString(text) && strings.TrimLeft(nonDigits.ReplaceAllString(text, ""), "0") == FormatDecimal(x)
 }

@@ -1,7 +1,11 @@
 package office
 
 import (
+	"bufio"
+	"bytes"
+	"errors"
 	"iter"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -13,6 +17,7 @@ type Workbook struct {
 	hiddenSheets  []string
 	hasChartSheet bool // that Sheets omits
 	uses1904      bool
+	p             *officePackage // nil for an .xls file
 	readSheet     func(s Sheet, visit func(Line) error) (sheetLayout, error)
 }
 
@@ -24,6 +29,44 @@ func (b *Workbook) Uses1904() bool { return b.uses1904 }
 func (b *Workbook) Lines(s Sheet, visit func(Line) error) (*Merges, error) {
 	layout, err := b.readSheet(s, visit)
 	return newMerges(layout.merged), err
+}
+
+// CountFilled returns the number of rows and cells with content in s, if s is a sheet of an .xlsx workbook whose XML
+// has more than minBytes. It only scans the tags, so it is much faster than Lines and needs no memory. Lines reports
+// any damage.
+func (b *Workbook) CountFilled(s Sheet, minBytes uint64) (rows, cells int) {
+	if b.p == nil {
+		return 0, 0
+	}
+	f := b.p.parts[strings.ToLower(s.part)]
+	if f == nil || f.UncompressedSize64 <= minBytes || f.UncompressedSize64 > b.p.bytesLeft {
+		return 0, 0
+	}
+	rc, err := f.Open()
+	if err != nil {
+		return 0, 0
+	}
+	defer rc.Close()
+	tags, cellsAbove, hasContent := bufio.NewReader(rc), 0, false
+	for {
+		chunk, err := tags.ReadSlice('>')
+		if err != nil && !errors.Is(err, bufio.ErrBufferFull) {
+			return rows, cells
+		}
+		text, tag, _ := bytes.Cut(chunk, []byte("</"))
+		switch string(tag[bytes.IndexByte(tag, ':')+1:]) {
+		case "v>", "t>":
+			hasContent = hasContent || len(text) > 0
+		case "c>":
+			if hasContent {
+				cells, hasContent = cells+1, false
+			}
+		case "row>":
+			if cells > cellsAbove {
+				rows, cellsAbove = rows+1, cells
+			}
+		}
+	}
 }
 
 // Sheet is a sheet of a workbook.

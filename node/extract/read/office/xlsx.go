@@ -29,9 +29,12 @@ type xlsxReader struct {
 	recalculates bool
 }
 
-// OpenWorkbook opens an .xlsx workbook with much higher size limits than those for documents.
-func OpenWorkbook(z *zip.Reader) (*Workbook, error) {
-	return openXLSX(newDataPackage(z))
+// OpenWorkbook opens an .xlsx workbook with much higher size limits than those for documents. maxText limits the
+// bytes of the strings that its sheets share.
+func OpenWorkbook(z *zip.Reader, maxText int) (*Workbook, error) {
+	p := newDataPackage(z)
+	p.maxSharedText = maxText
+	return openXLSX(p)
 }
 
 func openXLSX(p *officePackage) (*Workbook, error) {
@@ -44,7 +47,7 @@ func openXLSX(p *officePackage) (*Workbook, error) {
 	}
 	x := &xlsxReader{p: p, runs: map[int][]textRun{}, setsUnit: map[int]bool{}}
 	x.recalculates = isTrue(book.First("workbook/calcPr").Attr("fullCalcOnLoad"))
-	b := &Workbook{uses1904: isTrue(book.First("workbook/workbookPr").Attr("date1904")), readSheet: x.readSheet}
+	b := &Workbook{uses1904: isTrue(book.First("workbook/workbookPr").Attr("date1904")), readSheet: x.readSheet, p: p}
 	target := map[string]string{}
 	for _, l := range links {
 		target[l.id] = l.target
@@ -67,11 +70,16 @@ func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
 	}
 	theme, _ := x.p.parsePart(relatedPart(links, "theme", "xl/theme/theme1.xml")) // if it is damaged, its colours are unknown
 	x.palette = newPalette(theme, styles)
+	const leastStringBytes = 8 // bounds the memory for empty strings
+	sharedBytes := 0
 	if _, err := x.p.streamPart(relatedPart(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
 		if len(x.shared) == maxSharedStrings {
 			return errSharedStrings
 		}
 		v := x.stringValue(n)
+		if sharedBytes += max(len(v.Text), leastStringBytes); sharedBytes > x.p.maxSharedText {
+			return NewSizeError(uint64(x.p.maxSharedText))
+		}
 		if v.runs != nil {
 			x.runs[len(x.shared)] = v.runs
 		}

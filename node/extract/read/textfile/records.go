@@ -12,11 +12,32 @@ import (
 
 // Record is a row of a CSV or TSV file.
 type Record struct {
-	Line   int // on which the record begins, from 1
-	Fields []string
+	Line      int // on which the record begins, from 1
+	Fields    []string
+	Delimiter rune
 
 	hasStrayQuote bool // a quotation mark is text, such as an inch or ditto mark
 	isUnbalanced  bool // a field opens a quotation mark that is never closed, so it may contain the delimiter
+}
+
+// HasOpenQuote reports whether a field of r opens a quotation mark that is never closed.
+func (r Record) HasOpenQuote() bool { return r.isUnbalanced }
+
+// JoinsRows reports whether r is more likely several rows, which two stray quotation marks have joined: each of its
+// lines has as many fields as r, and the first fields of the lines either all have a digit, or all lack one.
+func (r Record) JoinsRows() bool {
+	if !slices.ContainsFunc(r.Fields, func(field string) bool { return strings.Contains(field, "\n") }) {
+		return false
+	}
+	delimiter, kinds := string(r.Delimiter), map[bool]bool{}
+	for line := range strings.SplitSeq(strings.Join(r.Fields, delimiter), "\n") {
+		if line == "" || strings.Count(line, delimiter) != len(r.Fields)-1 {
+			return false
+		}
+		first, _, _ := strings.Cut(line, delimiter)
+		kinds[strings.ContainsAny(first, "0123456789")] = true
+	}
+	return len(kinds) == 1
 }
 
 // delimiters lists the delimiters that are recognised, in the order of preference.
@@ -63,7 +84,7 @@ func readRecords(text string, delimiter rune, maxFields int) iter.Seq[Record] {
 		buffer, input := bufio.NewReader(nil), &io.LimitedReader{}
 		var reader *csv.Reader // nil if it must start again at rest
 		for rest, line, consumed := text, 1, 0; rest != ""; {
-			r, size := Record{Line: line}, 0
+			r, size := Record{Line: line, Delimiter: delimiter}, 0
 			if rest[0] == '\n' {
 				rest, line, reader = rest[1:], line+1, nil
 				continue

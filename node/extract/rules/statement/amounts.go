@@ -47,7 +47,7 @@ const wholeMark = `[-+−–]?(?:[\p{Sc}■]|Rs\.? ?)`
 // thousands, of an amount with two decimals, and of any other whole amount.
 var amountForm = pattern.New(wholeMark + `(\d{1,3}(?:,\d\d)*(?:,\d{3})+)(?:\s|$)|` +
 	`(?:[-+−–(] ?)?(?:` + currencyMark + ` ?(?:[-+−–(] ?)?)?` +
-	`((?:\d{1,3}(?:[.,'’ \x{a0}\x{202f}]\d{3}){1,4}|\d\d?(?:,\d\d){1,4},\d{3}|\d{0,13})[.,]\d\d)` +
+	`((?:\d{1,3}(?:[.,'’\p{Zs}]\d{3}){1,4}|\d\d?(?:,\d\d){1,4},\d{3}|\d{0,13})[.,]\d\d)` +
 	`(?: ?(?:[€£$]|EUR|GBP|USD|CHF))?(?: ?[-+−–)])?|` + wholeMark + `(\d{1,9})`)
 
 // findAmounts returns the amounts in a row, from left to right. Unlike elsewhere, a credit is positive.

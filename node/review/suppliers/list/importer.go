@@ -92,7 +92,7 @@ func (t *rowImporter) importTable(sheet string, c columns, rows []row) {
 			continue
 		case r.hidden:
 			t.skipRow(r, name, IsHidden)
-		case cells > 0 && r.trimmedLen() > cells || full > 0 && len(r.cells) < full-1 && !startsWithTotalWord(strings.Join(r.cells, " ")):
+		case r.joinsRows, cells > 0 && r.trimmedLen() > cells || full > 0 && len(r.cells) < full-1 && !startsWithTotalWord(strings.Join(r.cells, " ")):
 			t.skipRow(r, strings.Join(r.cells, " "), Shifted)
 			t.last = -1
 		case r.countFilled() == 1 && usual >= leastFilled && len(c.fieldValues(r, Account)) == 0, r.countFilled() < usual && startsWithTotalWord(r.firstFilled()):

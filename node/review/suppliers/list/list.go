@@ -85,7 +85,7 @@ func Read(name string, b []byte, o Options) (Report, error) {
 	if len(b) > MaxBytes {
 		return out, doc.Errorf(doc.TooLarge, "%s is %d MB: the limit for a list is %d MB", name, len(b)>>20, MaxBytes>>20)
 	}
-	tables, err := parseTables(name, b, o.Encoding, &out)
+	tables, err := newSheetSet(false).parseTables(name, b, o.Encoding, &out)
 	if err != nil {
 		return out, err
 	}
@@ -120,14 +120,14 @@ func Read(name string, b []byte, o Options) (Report, error) {
 // parseTables parses the contents b of a supplier list file into tables. The file must be a workbook or delimited
 // text, such as CSV. name is the file name, used in error messages. The encoding of a text file is recorded in
 // out.
-func parseTables(name string, b []byte, encoding charset.Hints, out *Report) ([]table, error) {
+func (s *sheetSet) parseTables(name string, b []byte, encoding charset.Hints, out *Report) ([]table, error) {
 	switch {
 	case len(bytes.TrimSpace(b)) == 0:
 		return nil, doc.Errorf(doc.Invalid, "%s is empty", name)
 	case bytes.HasPrefix(b, []byte("PK")):
-		return parseWorkbook(b)
+		return s.parseWorkbook(b)
 	case bytes.HasPrefix(b, []byte("\xd0\xcf\x11\xe0")):
-		return parseXLS(name, b)
+		return s.parseXLS(name, b)
 	}
 	text, err := out.readText(name, b, encoding)
 	if err != nil {
@@ -139,20 +139,27 @@ func parseTables(name string, b []byte, encoding charset.Hints, out *Report) ([]
 	case strings.ContainsRune(head, 0):
 		return nil, doc.Errorf(doc.Invalid, "%s is not a table, because it has NUL characters: export the list as .xlsx or CSV, or, if it is in UTF-16, choose the encoding utf-16le", name)
 	case strings.HasPrefix(head, "<") && excelXMLRoot.MatchString(head):
-		return collectRows(name, func(visit office.RowVisitor) error { return office.ReadExcelXMLRows(text, visit) })
+		return s.collectRows(name, func(visit office.RowVisitor) error { return office.ReadExcelXMLRows(text, visit) })
 	case strings.HasPrefix(head, "<"):
-		return parseHTML(name, text)
+		return s.parseHTML(name, text)
 	}
 	text, _ = textfile.Clean(text) // a binary file fails for lack of headings
-	t, err := parseDelimited(text)
+	var limit *tableLimit
+	if s.firstOnly {
+		if err := checkTextSize(text); err != nil {
+			return nil, err
+		}
+		limit = &tableLimit{}
+	}
+	t, err := parseDelimited(text, limit)
 	return []table{t}, err
 }
 
 // parseHTML returns a table for each non-empty table element. Web applications export such files with the
 // extension .xls. name is used in errors.
-func parseHTML(name, text string) ([]table, error) {
+func (s *sheetSet) parseHTML(name, text string) ([]table, error) {
 	var readErr error
-	tables, err := collectRows(name, func(visit office.RowVisitor) error {
+	tables, err := s.collectRows(name, func(visit office.RowVisitor) error {
 		readErr = office.ReadHTMLRows(text, visit)
 		return readErr
 	})

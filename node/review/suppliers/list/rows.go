@@ -18,7 +18,8 @@ type table struct {
 	sheet string
 	rows  []row
 	// uses1904 is set if the workbook counts the days of its dates from 1904.
-	uses1904 bool
+	uses1904  bool
+	delimiter rune // of a text file
 }
 
 // row is one line of a text file or one row of a sheet.
@@ -26,13 +27,18 @@ type row struct {
 	line   int // 1-based line in the file
 	cells  []string
 	hidden bool
+	// fields is the number of cells in a line of a text file. hasOpenQuote is set if a quotation mark in that line is
+	// never closed, and joinsRows if two such marks join several lines.
+	fields                  int
+	hasOpenQuote, joinsRows bool
+	hasSpacedCommas         bool // see Row
 	// struck holds the cells with struck-out text, and rowsBelow the number of further rows that a merged cell spans.
 	// Both are by column, and usually nil.
 	struck    map[int]struckCell
 	rowsBelow map[int]int
 	// failed lists the columns whose formulas have an error or no result. Their cells are empty.
 	failed []int
-	// formatted lists the numeric cells that have a number format.
+	// formatted lists the numeric cells that have a number format or decimals.
 	formatted []formattedNumber
 }
 
@@ -74,17 +80,25 @@ func (r row) trimmedLen() int {
 	return n
 }
 
-// parseDelimited returns the table in a CSV or TSV file. It omits rows without letters or digits.
-func parseDelimited(text string) (t table, err error) {
+// parseDelimited returns the table in a CSV or TSV file. It omits rows without letters or digits. limit may be nil.
+func parseDelimited(text string, limit *tableLimit) (t table, err error) {
 	for record := range textfile.Records(text, maxColumns) {
 		if len(record.Fields) > maxColumns {
 			return t, doc.Errorf(doc.Invalid, "line %d has more than %d cells: a list may have at most %d columns", record.Line, maxColumns, maxColumns)
 		}
+		r := row{line: record.Line, cells: record.Fields, fields: len(record.Fields), hasOpenQuote: record.HasOpenQuote(), joinsRows: record.JoinsRows()}
+		r.hasSpacedCommas = record.Delimiter == ',' && r.fields > 1 && strings.HasPrefix(record.Fields[1], " ")
 		for i, field := range record.Fields {
 			record.Fields[i] = normaliseCell(field)
 		}
 		if slices.ContainsFunc(record.Fields, func(c string) bool { return strings.ContainsFunc(c, value.IsAlnum) }) {
-			t.rows = append(t.rows, row{line: record.Line, cells: record.Fields})
+			if n := r.trimmedLen(); limit != nil && n < r.fields/2 { // frees the memory of many empty cells
+				r.cells = slices.Clone(r.cells[:n])
+			}
+			if err := limit.add(r); err != nil {
+				return t, err
+			}
+			t.rows, t.delimiter = append(t.rows, r), record.Delimiter
 		}
 		if len(t.rows) > MaxRows+headingSearchRows { // Read counts the rows below the headings
 			return t, TooManyRowsError()
@@ -107,6 +121,10 @@ func countRowsByWidth(rows []row) map[int]int {
 func normaliseCell(s string) string {
 	plain := true
 	for i := 0; i < len(s) && plain; i++ {
+		if s[i] == 0xc3 { // U+00C0 to U+00FF, which NFKC leaves as they are
+			i++
+			continue
+		}
 		plain = s[i] > ' ' && s[i] < 0x7f || s[i] == ' ' && i > 0 && i+1 < len(s) && s[i-1] != ' '
 	}
 	if !plain {

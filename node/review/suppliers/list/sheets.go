@@ -1,6 +1,7 @@
 package list
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/recto-edge/recto/node/extract/read/office"
@@ -15,6 +16,21 @@ type sheetSet struct {
 	size   int // of all sheets; a workbook can repeat a string, a row or a sheet, and omits empty cells
 	// uses1904 is set, before the first sheet is added, if the workbook counts the days of its dates from 1904.
 	uses1904 bool
+	// firstOnly is set if only the first sheet with rows is wanted. Each later sheet then keeps one row.
+	firstOnly bool
+	limits    map[int]*tableLimit // by sheet, if firstOnly is set
+}
+
+// errSheetSkipped reports that the other rows of a sheet are not wanted.
+var errSheetSkipped = errors.New("the sheet is skipped")
+
+// isSkipped reports whether the sheet with the given index is not wanted.
+func (s *sheetSet) isSkipped(sheet int) bool {
+	return s.firstOnly && slices.ContainsFunc(s.tables[:sheet], func(t table) bool { return len(t.rows) > 0 })
+}
+
+func newSheetSet(firstOnly bool) *sheetSet {
+	return &sheetSet{firstOnly: firstOnly, limits: map[int]*tableLimit{}}
 }
 
 // addSheet starts a sheet and returns its index.
@@ -29,6 +45,15 @@ func (s *sheetSet) addRow(sheet int, r row) error {
 		return nil
 	}
 	t := &s.tables[sheet]
+	if len(t.rows) > 0 && s.isSkipped(sheet) {
+		return errSheetSkipped
+	}
+	if s.firstOnly && s.limits[sheet] == nil {
+		s.limits[sheet] = &tableLimit{}
+	}
+	if err := s.limits[sheet].add(r); err != nil {
+		return err
+	}
 	if t.rows = append(t.rows, r); len(t.rows) > MaxRows+headingSearchRows { // Read counts the rows below the headings
 		return TooManyRowsError()
 	}
