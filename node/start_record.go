@@ -190,7 +190,7 @@ func (n *Node) masterData() *masterdata.MasterData { return n.books.MasterData()
 // openSuppliers creates the decider, which determines whether a document needs review, and the services for
 // supplier data and duplicate detection.
 func (n *Node) openSuppliers() (err error) {
-	n.decider = &decision.Decider{Types: n.types, Records: n.record, Lists: n.lists, History: n.record, Payments: n.payments()}
+	n.decider = &decision.Decider{Types: n.types, Records: n.record, Lists: n.lists, History: n.record, Payments: n.payments(), State: n.members.State()}
 	n.duplicates = duplicates.New(duplicates.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, Logger: n.log.With("component", "books"),
 		Types:      n.types,

@@ -133,6 +133,8 @@ type Hold struct {
 	Routine       bool // the hold follows from a setting, and points at nothing on the page
 	// AboutPages is set if editing the pages repairs the cause. IsLastPage is set if only the last page is missing.
 	AboutPages, IsLastPage bool
+	// IsAttachment is set if an approval also applies to the sender's later attachments of the same kind.
+	IsAttachment bool
 	// Area is set on the first hold in an area of the layout that the reviewer may declare free to vary.
 	Area *AreaOffer
 }

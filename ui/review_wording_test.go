@@ -41,3 +41,18 @@ func TestReview_LongWordingScrollsBeforeItIsConfirmed(t *testing.T) {
 		t.Errorf("62 lines took %d presses of Enter, want one for each screen and one to confirm", presses)
 	}
 }
+
+func TestReview_NewMarkIsFramedOnItsPage(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, func(r *doc.Result, pages []doc.Page) {
+		r.Wording = &doc.Wording{Status: doc.WordingUnread, Cause: doc.WordingNewMarks, Marks: []doc.WordingMark{
+			{Kind: doc.MarkGraphic, Page: 1, Box: &pages[0].Words[40].Box}, {Kind: doc.MarkScript, Page: 1},
+		}}
+	})
+	c.until("the question has the focus, and its mark is lit", `document.activeElement.dataset.wording === 'new_marks' &&
+		document.querySelector('.box.to-check.lit')?.dataset.field === 'wording'`)
+	const want = "Page 1 has a new stamp, image or drawing. It is framed on the page.|Page 1 has words in a script that Recto has not read."
+	if got := eval[string](c.tab, `[...document.querySelectorAll('[data-mark]')].map((e) => e.textContent).join('|')`); got != want {
+		t.Errorf("the question shows %q, want %q", got, want)
+	}
+}

@@ -64,7 +64,7 @@ var fileFindings = []finding{
 		format: "the text in %s script was not read: %s"},
 		note: "[Add the language](../inputs.md#scripts-and-languages). " +
 			"`script` is `Greek`, `Cyrillic`, `Hangul`, `Thai`, `Hebrew`, `Arabic`, `Vietnamese` or `another`."},
-	// Values beside such words are doubted instead.
+	// Values beside such words are doubted instead, and on an invoice the words are a mark that needs a reader.
 	{code: "script_skipped", warning: &warningSpec{hold: noHold, params: []string{"script", "remedy"}, format: "a few words in %s script were left out: %s"},
 		note: "Like `unsupported_script`, but for a few words, such as a logo."},
 	{code: "recogniser_failed", warning: &warningSpec{hold: HoldUnreliablePage, params: []string{"reason"}, traits: TraitUnreadText,
@@ -86,9 +86,10 @@ var fileFindings = []finding{
 	{code: "part_skipped", warning: &warningSpec{hold: noHold, params: []string{"name", "reason"}, traits: TraitReply,
 		format: "%s was left out: %s",
 		short:  "%s was left out"},
-		note: "The part is not a document, such as a logo or a signature."},
+		note: "The part is not a document, such as a logo or a signature, or is an [attachment that a reviewer has waived](inputs.md#unread-attachments)."},
 	{code: "part_omitted", warning: &warningSpec{hold: HoldIncomplete, params: []string{"name", "reason"}, traits: TraitReply, format: "%s was left out: %s"},
-		note: "The part may be a document, or is visible content of an [Office or HTML file](inputs.md#office-documents)."},
+		note: "The part may be a document, is an [attachment with unread text](inputs.md#unread-attachments), " +
+			"or is visible content of an [Office or HTML file](inputs.md#office-documents)."},
 	{code: "part_unsupported", warning: &warningSpec{hold: HoldIncomplete, params: []string{"name", "format"}, traits: TraitReply,
 		format: "%s was left out: this is a %s"}},
 	{code: "part_damaged", warning: &warningSpec{hold: HoldIncomplete, params: []string{"name"}, traits: TraitReply, format: "%s is damaged and was left out"}},

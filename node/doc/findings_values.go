@@ -34,7 +34,7 @@ var valueFindings = []finding{
 	{code: "llm_not_asked", problem: &problemSpec{impact: ImpactProblem},
 		note: "A language model is enabled, but received no request. Check the model's status, and retry."},
 	{code: "guessed", problem: &problemSpec{impact: ImpactDoubt, reason: ReasonUnverifiedField, aboutValue: true, valueStatus: true},
-		note: "The printed label only resembles the property's name. Confirm or correct the value."},
+		note: "The printed label only resembles the property's name, or a time of day, a scale or an owner is assumed. Confirm or correct the value."},
 	{code: "disputed", problem: &problemSpec{impact: ImpactDoubt, reason: ReasonUnverifiedField, aboutValue: true, valueStatus: true},
 		note: "The value fails a check, or another reader contradicts it. Confirm or correct the value."},
 	{code: "not_on_page", problem: &problemSpec{impact: ImpactDoubt, reason: ReasonUnverifiedField, aboutValue: true, valueStatus: true},

@@ -57,14 +57,19 @@ type DismissedHold struct {
 // sameCause reports whether h and other describe the same cause in the same place.
 func (h ReviewHold) sameCause(other ReviewHold) bool {
 	samePlace := h.Page == other.Page && (h.Box == nil) == (other.Box == nil) && (h.Box == nil || *h.Box == *other.Box)
-	return samePlace && h.Code == other.Code && h.Field == other.Field && h.Quote == other.Quote && h.Text == other.Text
+	return samePlace && h.Code == other.Code && h.Field == other.Field && h.Quote == other.Quote && h.Text == other.Text &&
+		h.SenderDigest() == other.SenderDigest()
 }
 
 // Hold returns the hold that the warning raises. It returns false if the warning is only a note.
 func (w Warning) Hold() (ReviewHold, bool) {
 	code := w.Code.Hold()
 	page, _ := strconv.Atoi(w.Params["page"])
-	return ReviewHold{Code: code, Field: w.Params["field"], Page: page, Text: w.Text, Warning: w.Code}, code != ""
+	h := ReviewHold{Code: code, Field: w.Params["field"], Page: page, Text: w.Text, Warning: w.Code}
+	if digest := w.Params[senderParam]; digest != "" {
+		h.Habit = attachmentHabit + digest
+	}
+	return h, code != ""
 }
 
 // holdsOf returns the holds that warnings raise.

@@ -29,6 +29,12 @@ func (b Box) Overlaps(o Box) bool {
 	return min(b[2], o[2]) > max(b[0], o[0]) && min(b[3], o[3]) > max(b[1], o[1])
 }
 
+// IsMostlyIn reports whether o covers more than half of b.
+func (b Box) IsMostlyIn(o Box) bool {
+	width, height := min(b[2], o[2])-max(b[0], o[0]), min(b[3], o[3])-max(b[1], o[1])
+	return width > 0 && 2*width*height > b.W()*b.H()
+}
+
 // Source is the rung of the ladder a word or a value was read from.
 type Source string
 
@@ -87,6 +93,14 @@ type Mark struct {
 	Unclear []string `json:"unclear,omitempty"` // the other words, which OCR may have made up
 }
 
+// Graphic is an image, a drawing or an annotation on a page with a text layer. Straight rules and shaded areas are none.
+type Graphic struct {
+	Box Box `json:"box"`
+	// Pattern divides Box into 16 by 16 cells, and has a bit for each, row by row. A set bit means that the cell has a
+	// curve, a corner or a slanted line.
+	Pattern []byte `json:"pattern"`
+}
+
 // Symbol is a barcode or QR code found on a page.
 type Symbol struct {
 	Format string `json:"format"` // as in ZXing, lower case: qr_code, code_128, ean_13 …
@@ -120,6 +134,8 @@ type Page struct {
 	Overlays []string `json:"overlays,omitempty"`
 	// Marks are the regions that OCR read as possible stamps. Their words are in Overlays too.
 	Marks []Mark `json:"marks,omitempty"`
+	// Graphics are the images, drawings and annotations on a page with a text layer, without the decoded barcodes.
+	Graphics []Graphic `json:"graphics,omitempty"`
 	// OverlayObjects is the number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
 	OverlayObjects int `json:"overlay_objects,omitempty"`
 	// WarningDetails has the code and parameters of each of Warnings.

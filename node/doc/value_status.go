@@ -12,7 +12,8 @@ const (
 	// ValueDerived is the status of a value that is not printed as such, but follows from a passage or from other values.
 	// A value that Recto cannot check has this status too; see [Extraction.Unchecked].
 	ValueDerived ValueStatus = "derived"
-	// ValueGuessed is the status of a value whose printed label only resembles the name of its field.
+	// ValueGuessed is the status of a value whose printed label only resembles the name of its field, or whose
+	// time of day, scale or owner is assumed.
 	ValueGuessed ValueStatus = "guessed"
 	// ValueDisputed is the status of a value that fails a check, or that another reader contradicts.
 	ValueDisputed ValueStatus = "disputed"

@@ -11,10 +11,12 @@ type Wording struct {
 	// Lines holds the lines that no earlier invoice accounts for, in reading order. They remain after they were read.
 	// An invoice can be unread without any lines; the reviewer then reads its pages.
 	Lines []WordingLine `json:"lines,omitempty"`
+	// Marks holds the stamps, drawings and strokes that no earlier invoice accounts for. They remain after they were read.
+	Marks []WordingMark `json:"marks,omitempty"`
 	// EmailLines counts the lines of the covering email that no earlier invoice accounts for. Their text is stored only
 	// in the email. A node adds them to Lines in its responses, while the wording is unread.
 	EmailLines int `json:"email_lines,omitempty"`
-	// MoreLines counts the further lines that Lines has no room for.
+	// MoreLines counts the further lines and marks that Lines and Marks have no room for.
 	MoreLines int `json:"more_lines,omitempty"`
 	// Method is the payment method of the earlier invoices with which the wording was compared.
 	Method PaymentMethod `json:"method,omitempty"`
@@ -32,7 +34,7 @@ type WordingStatus string
 const (
 	WordingUnread WordingStatus = "unread"
 	WordingRead   WordingStatus = "read"
-	// WordingNone means that an e-invoice states its payment method, and has no text that needs a reader.
+	// WordingNone means that an e-invoice states its payment method, and has neither pages nor text that needs a reader.
 	WordingNone WordingStatus = "none"
 )
 
@@ -60,6 +62,8 @@ const (
 	WordingFirstInvoice WordingCause = "first_invoice"
 	// WordingNewWords means that the supplier's read invoices lack some of the words.
 	WordingNewWords WordingCause = "new_words"
+	// WordingNewMarks means that the supplier's read invoices have all words, but lack some of the marks.
+	WordingNewMarks WordingCause = "new_marks"
 	// WordingNotCompared means that the comparison with earlier invoices is missing or no longer holds, for example
 	// because an approval was undone, or the supplier or the method was corrected. The lines are then incomplete.
 	WordingNotCompared WordingCause = "not_compared"
@@ -71,7 +75,7 @@ type WordingSource string
 // The sources of wording.
 const (
 	WordingOnPage  WordingSource = "page"
-	WordingInNote  WordingSource = "note"  // a note, the payment terms or the payment means text of an e-invoice
+	WordingInNote  WordingSource = "note"  // a note, an item's note, the payment terms or the payment means text of an e-invoice
 	WordingInEmail WordingSource = "email" // the subject or the body of the covering email
 )
 
@@ -84,6 +88,27 @@ type WordingLine struct {
 	Box  *Box `json:"box,omitempty"`
 	// Words lists the unread words of the line, in lower case and without accents.
 	Words []string `json:"words,omitempty"`
+}
+
+// MarkKind is a kind of [WordingMark]. Clients must accept values that they do not know.
+type MarkKind string
+
+// The kinds of marks.
+const (
+	MarkGraphic MarkKind = "graphic" // an image, a drawing, an annotation, or unread ink on a scan
+	MarkStroke  MarkKind = "stroke"  // struck-out words
+	MarkScript  MarkKind = "script"  // words in a script that was not read
+)
+
+// WordingMark is something on a page that needs a reader, and that Recto has not read as words.
+type WordingMark struct {
+	Kind MarkKind `json:"kind"`
+	// Page and Box locate the mark. Box is nil if the place is unknown.
+	Page int  `json:"page,omitempty"`
+	Box  *Box `json:"box,omitempty"`
+	// Place and Pattern identify the mark on other invoices. Place is Box in thousandths of the page's width.
+	Place   Box    `json:"place,omitzero"`
+	Pattern []byte `json:"pattern,omitempty"`
 }
 
 // IsWordingApproved reports whether a reviewer has opened and approved r with its payment questions, which counts as

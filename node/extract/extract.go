@@ -199,7 +199,7 @@ func (r *Reader) Recognisers() []string {
 
 // Revision changes whenever this package would answer the same file differently,
 // so that answers cached before are not taken for today's.
-const Revision = "reader@19"
+const Revision = "reader@20"
 
 // Asked returns the possible types of the document: the requested type, or all that can be detected.
 func (q Question) Asked() ([]doc.Type, error) {

@@ -84,25 +84,28 @@ func TestSchemaReportsAPaymentThatItsValuesHide(t *testing.T) {
 		return editedInvoice("Invoice", "\n"+terms, indent+"Amount paid      "+paid+"\n"+indent+"Balance due      "+due)
 	}
 	settled := deduct("128.40", "  0.00")
+	debit := editedInvoice("Invoice", terms, "This invoice will be collected by direct debit.")
 	receipt := enlarged("Corner Shop\n\nReceipt\n\nMilk      1.20\nBread     2.30\nTotal     3.50\nCash      5.00\nChange    1.50", "Receipt")
 	for name, c := range map[string]struct {
 		title, property     string
 		page                doc.Reading
 		isWarned, isDoubted bool
 	}{
-		"unpaid":             {"Invoice", "total", editedInvoice("Invoice"), false, false},
-		"paid":               {"Invoice", "total", settled, true, false},
-		"partly paid":        {"Invoice", "total", deduct(" 50.00", " 78.40"), true, false},
-		"paid in words":      {"Invoice", "total", editedInvoice("Invoice", terms, "Paid in full by Visa card. Thank you."), true, false},
-		"with an amount due": {"Invoice", "amount_due", settled, false, false},
-		"without a total":    {"Invoice", "subtotal", settled, false, false},
-		"to pay":             {"Invoice to pay", "total", settled, false, true},
-		"receipt":            {"Receipt", "total", receipt, false, false},
-		"receipt as expense": {"Expense", "total", receipt, false, false},
-		"receipt as invoice": {"Invoice", "total", receipt, true, false},
+		"unpaid":                   {"Invoice", "total", editedInvoice("Invoice"), false, false},
+		"paid":                     {"Invoice", "total", settled, true, true},
+		"partly paid":              {"Invoice", "total", deduct(" 50.00", " 78.40"), true, true},
+		"paid in words":            {"Invoice", "total", editedInvoice("Invoice", terms, "Paid in full by Visa card. Thank you."), true, true},
+		"with an amount due":       {"Invoice", "amount_due", settled, false, false},
+		"without a total":          {"Invoice", "subtotal", settled, false, false},
+		"to pay":                   {"Invoice to pay", "total", settled, false, true},
+		"direct debit":             {"Invoice", "total", debit, false, true},
+		"debit with an amount due": {"Invoice", "amount_due", debit, false, false},
+		"receipt":                  {"Receipt", "total", receipt, false, false},
+		"receipt as expense":       {"Expense", "total", receipt, false, false},
+		"receipt as invoice":       {"Invoice", "total", receipt, true, true},
 	} {
 		got := judgeAsSchema(t, fmt.Sprintf(`{"title":%q,"properties":{%q:{"type":"number"}}}`, c.title, c.property), c.page)
-		isWarned := slices.Contains(got.Warnings, doc.NewWarning(doc.WarnPaymentMentioned).Text)
+		isWarned := slices.ContainsFunc(got.Doubts, func(d doc.ExtractionProblem) bool { return d.Message == doc.NewWarning(doc.WarnPaymentMentioned).Text })
 		if !got.Complete || isWarned != c.isWarned || (len(got.Doubts) > 0) != c.isDoubted {
 			t.Errorf("%s: got %s, the doubts %+v and the warnings %q", name, got.Data, got.Doubts, got.Warnings)
 		}

@@ -49,7 +49,7 @@ const (
 
 // learnerVersion must be raised when a change alters what is learned from a review, or how it is stored. A node then
 // discards its memory, and learns all documents again before it processes any.
-const learnerVersion = 11
+const learnerVersion = 12
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.

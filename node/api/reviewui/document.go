@@ -142,7 +142,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 			view.Contradictions = append(view.Contradictions, text)
 		case derive.IsAnswered(rec, w):
 			view.Answered = append(view.Answered, text)
-		case w.Code == doc.WarnPaymentMentioned || w.Code == doc.WarnDebitMentioned:
+		case w.Code == doc.WarnDebitMentioned, w.Code == doc.WarnPaymentMentioned && !slices.ContainsFunc(held, w.Raised):
 			view.PaymentWarnings = append(view.PaymentWarnings, text)
 		case w.Code == doc.WarnLLMFailed && !r.Principal().May(auth.Maintain): // it names settings, and view.Model has its cause
 		case !slices.ContainsFunc(held, func(h doc.ReviewHold) bool { return h.Warning == w.Code }):

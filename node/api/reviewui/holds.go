@@ -82,7 +82,7 @@ func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
 			Routine:    h.Code.Reason() == doc.ReasonApprovalRequired && h.Code != doc.HoldPagesDropped && !decision.IsInherited(h),
 			AboutPages: slices.Contains([]doc.WarningCode{doc.WarnPagesMissing, doc.WarnPageRepeated, doc.WarnPagesOutOfOrder}, h.Warning),
 		}
-		hold.IsLastPage = hold.AboutPages && h.Habit != ""
+		hold.IsLastPage, hold.IsAttachment = hold.AboutPages && h.Habit != "", h.SenderDigest() != ""
 		if hold.AboutPages = hold.AboutPages || h.Code == doc.HoldPossibleSplit; decision.IsEarlierDecision(h) {
 			hold.Quote, hold.Source.ID = "", h.Quote
 		}

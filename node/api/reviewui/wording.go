@@ -26,7 +26,7 @@ func (b *viewBuilder) addWordingQuestion(view *ui.Review, rec doc.Record) {
 	}
 	q := &ui.WordingQuestion{Key: wordingKey, Cause: string(doc.WordingNotCompared), MoreLines: wording.MoreLines}
 	isFirst := wording.Cause == doc.WordingFirstInvoice || wording.Cause == doc.WordingMethodAssumed
-	if isFirst || len(wording.Lines) > 0 && (wording.Cause == doc.WordingNewWords || wording.Cause == doc.WordingSettledOtherwise) {
+	if isFirst || wording.Cause == doc.WordingNewMarks || len(wording.Lines) > 0 && (wording.Cause == doc.WordingNewWords || wording.Cause == doc.WordingSettledOtherwise) {
 		q.Cause = string(wording.Cause)
 	}
 	for _, line := range wording.Lines {
@@ -48,10 +48,27 @@ func (b *viewBuilder) addWordingQuestion(view *ui.Review, rec doc.Record) {
 		quote := &q.Quotes[len(q.Quotes)-1]
 		quote.Lines = append(quote.Lines, markWords(line.Text, line.Words))
 	}
+	b.addWordingMarks(q, wording.Marks, !isFirst)
 	if payment.IsCodeField(b.docType, payment.FieldMethod) && !view.Unknown && !asksForMethod(rec, b.docType) {
 		q.Methods = []string{string(doc.PayByTransfer), string(doc.PayByDirectDebit), string(doc.PayNothing)}
 	}
 	view.Wording = q
+}
+
+// addWordingMarks frames marks on their pages. The question q names their kinds and pages, but names graphics only if
+// isListed is true, because a first invoice is read in full.
+func (b *viewBuilder) addWordingMarks(q *ui.WordingQuestion, marks []doc.WordingMark, isListed bool) {
+	for _, m := range marks {
+		if m.Box != nil && m.Page > 0 && m.Page <= len(b.pages) {
+			box := ui.NewBox(wordingKey, "", "", *m.Box, false)
+			box.Check = true
+			b.boxes[m.Page] = append(b.boxes[m.Page], box)
+		}
+		listed := ui.WordingMark{Kind: string(m.Kind), Page: m.Page}
+		if (isListed || m.Kind != doc.MarkGraphic) && !slices.Contains(q.Marks, listed) {
+			q.Marks = append(q.Marks, listed)
+		}
+	}
 }
 
 // markWords splits text into runs, and marks those that are among words, which have no case and no accents.

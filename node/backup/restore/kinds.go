@@ -85,6 +85,8 @@ var rules = map[string]rule{
 	"forgotten_layout":  {policy: union},
 	"type_reprocessing": {policy: nodeOnly},
 
+	"unread_attachments": {policy: union},
+
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},
 

@@ -13,12 +13,13 @@ import (
 
 // fillFromBuiltIn adds to found, the result for a type that was imported from a JSON Schema, the values that the document
 // has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
-// A table that the built-in type supplies was checked there, and is removed from found.Tables.
-func (d Document) fillFromBuiltIn(found *find.Found, hints func() value.Hints) {
+// A table that the built-in type supplies was checked there, and is removed from found.Tables. It returns the
+// result of the built-in type, which is empty if there is none.
+func (d Document) fillFromBuiltIn(found *find.Found, hints func() value.Hints) (builtIn doc.Result) {
 	t, res, tables := d.Type, &found.Result, found.Tables
 	from, ok := d.readAsBuiltIn()
 	if !ok {
-		return
+		return doc.Result{}
 	}
 	isDetected := !from.IsAssumed
 	from.Reading, from.Hints = doc.Reading{Pages: d.Pages}, hints
@@ -39,8 +40,9 @@ func (d Document) fillFromBuiltIn(found *find.Found, hints func() value.Hints) {
 		copyHolds(res, t, from.Result, names, found.ByExamples, mapping.IsForInvoices(t) || from.IsCertain)
 		dismissKind(res, t, from.Result, found.Match)
 		reportPaid(res, t, from.Result, names)
-		reportDebit(res, t, from.Result)
+		reportDebit(res, t, from.Result, names)
 	}
+	return from.Result
 }
 
 // readAsBuiltIn extracts the document as the built-in type that fills the schema best: its own type, or else the one

@@ -98,12 +98,16 @@ func dismissKind(res *doc.Result, t doc.Type, builtIn doc.Result, match *templat
 	})
 }
 
-// reportPaid adds a finding to res if builtIn shows a payment that the values of res do not show. A payment does not
-// make the total wrong, so the finding holds res only if its type t asks what to pay, and is otherwise a warning. A receipt
-// gets that warning only under a schema for invoices. names maps the fields of builtIn to those of res.
-func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string) {
+// returnsAmounts reports whether names, which maps built-in fields to a schema's, has the amount due and the total.
+func returnsAmounts(names map[string]string) (hasDue, hasTotal bool) {
 	const receiptTotal = "total"
-	hasDue, hasTotal := names[totals.FieldDue] != "", names[totals.FieldGross] != "" || names[receiptTotal] != ""
+	return names[totals.FieldDue] != "", names[totals.FieldGross] != "" || names[receiptTotal] != ""
+}
+
+// reportPaid holds res if builtIn shows a payment that the values of res do not show, because a caller may pay the total.
+// A receipt is held only if t, the type of res, is for invoices. names maps the fields of builtIn to those of res.
+func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string) {
+	hasDue, hasTotal := returnsAmounts(names)
 	due := lookup.FieldOrZero(builtIn.Fields, totals.FieldDue)
 	rest, isKnown := value.Scaled(due.Value, value.MaxDecimals)
 	total, _ := value.Scaled(lookup.FieldOrZero(builtIn.Fields, totals.FieldGross).Value, value.MaxDecimals)
@@ -122,15 +126,15 @@ func reportPaid(res *doc.Result, t doc.Type, builtIn doc.Result, names map[strin
 	}
 }
 
-// reportDebit adds a warning to res if builtIn has a stated or possible direct debit. A debit does not make the amounts
-// wrong, so the warning holds res only if its type t is for invoices to pay.
-func reportDebit(res *doc.Result, t doc.Type, builtIn doc.Result) {
-	code := doc.WarnDebitMentioned
-	if mapping.IsForPayment(t) {
+// reportDebit adds a warning to res if builtIn has a stated or possible direct debit. The warning holds res if its type t
+// is for invoices to pay, or returns a total but no amount due. names maps the fields of builtIn to those of res.
+func reportDebit(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string) {
+	code, isForPayment := doc.WarnDebitMentioned, mapping.IsForPayment(t)
+	if hasDue, hasTotal := returnsAmounts(names); isForPayment || hasTotal && !hasDue {
 		code = doc.WarnDebitUnconfirmed
 	}
 	isPossible := slices.ContainsFunc(builtIn.Holds, func(h doc.ReviewHold) bool {
-		return h.Warning == doc.WarnDebitUnconfirmed && (code == h.Warning || terms.MentionsCollection(h.Quote))
+		return h.Warning == doc.WarnDebitUnconfirmed && (isForPayment || terms.MentionsCollection(h.Quote))
 	})
 	if (isPossible || payment.Proposed(&builtIn).Method == doc.PayByDirectDebit) && !res.HasWarning(doc.WarnDebitUnconfirmed) {
 		res.AddWarnings(doc.NewWarning(code))

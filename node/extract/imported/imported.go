@@ -50,11 +50,12 @@ func (d Document) Complete(found *find.Found, plan split.Plan) (split.Plan, []do
 	res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
 	d.fillNestedLists(res)
 	hints := sync.OnceValue(func() value.Hints { return fields.NewFinder(reading, t).Hints() })
-	d.fillFromBuiltIn(found, hints)
+	builtIn := d.fillFromBuiltIn(found, hints)
 	mapping.Reformat(t.Fields, res.Fields, hints)
 	restoreValues(t, res, before, found.ByExamples)
 	res.Fields = validate.Fields(t, res.Fields)
 	mapping.AddTimes(t.Fields, res.Fields, d.Pages)
+	mapping.DoubtOwners(t, res.Fields, builtIn, reading)
 	holdImported(res, t, d.Pages)
 	return d.holdSecondDocument(plan)
 }

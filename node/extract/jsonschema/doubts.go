@@ -220,6 +220,19 @@ func isAboutNotation(check string) bool {
 	return check == accept.Inexact.Code || check == accept.TwoReadings.Code || check == accept.MixedShapes.Code
 }
 
+// assumedTimeText is the objection to a timestamp whose time of day is not on the page.
+const assumedTimeText = "No time of day was found, so midnight is assumed."
+
+// doubtTime makes v, the description of the date f, a guess, unless a reviewer has accepted f or its layout without a time.
+func (v *Value) doubtTime(f doc.Field, in scope) {
+	isSettled := func(f doc.Field) bool {
+		return f.Source == doc.FromPerson || accept.Has(f, accept.Reviewed) || accept.Has(f, accept.TableReviewed) || accept.Has(f, accept.LayoutConfirmed)
+	}
+	if !v.Status.IsDoubtful() && !isSettled(f) && (in.table == nil || !isSettled(*in.table)) {
+		v.Accepted, v.Status, v.objection = false, doc.ValueGuessed, assumedTimeText
+	}
+}
+
 // describeValue returns the origin and the status of one string, number or boolean. It comes from part, which is f itself
 // or a part of the structured value f.
 func describeValue(f, part doc.Field, in scope) Value {
@@ -234,6 +247,8 @@ func describeValue(f, part doc.Field, in scope) Value {
 	v.Accepted, v.Status, v.Unchecked = part.IsVerified(), accept.StatusOf(part), accept.IsUnchecked(part)
 	if v.Status == doc.ValueDisputed {
 		v.objection = describeObjections(part)
+	} else if v.Status == doc.ValueGuessed {
+		v.objection = accept.DescribeAssumption(part)
 	}
 	if in.table != nil {
 		v.Field = in.table.Name

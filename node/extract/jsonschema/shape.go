@@ -305,6 +305,7 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 		s.problems = append(s.problems, Problem{Pointer: pointer, Message: err.Error()})
 		return nil, false
 	}
+	lacksTime := false
 	switch allowed, _ := summaryOf(spec); {
 	case f.Value == "" && (!spec.Repeated || f.Raw != "null") && allowed.kinds&kindString != 0:
 		v = "" // a model's null leaves no field or cell, and an item with the printed text "null"
@@ -314,9 +315,12 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 			printed = "" // the passage may have other times
 		}
 		timestamp, assumed := timeIn(printed)
-		if v = f.Value + timestamp; assumed != "" {
+		if v, lacksTime = f.Value+timestamp, assumed == noTimeFound; assumed != "" {
 			s.assumptions = append(s.assumptions, pointer+": "+assumed)
 		}
+	case allowed.body.text("format") == "date-time" && byModel && strings.Contains(f.Value, "T00:00:00"):
+		_, assumed := timeIn(strings.ReplaceAll(f.Raw, f.Value, "")) // the format forces a model to write a time
+		lacksTime = assumed == noTimeFound
 	}
 	parts := groupByName(f.Parts)
 	walkScalars(v, "", func(relative string, _ any) {
@@ -325,6 +329,9 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 			from = part[0]
 		}
 		described := describeValue(f, from, in)
+		if lacksTime {
+			described.doubtTime(f, in)
+		}
 		described.currency, described.unit = from.Currency, from.Unit
 		s.values[pointer+relative] = described
 	})

@@ -142,7 +142,10 @@ var (
 	durationForm = regexp.MustCompile(`^(\d+) (year|month|week|day|hour|minute|second)s?$`)
 )
 
-const midnight = "T00:00:00Z"
+const (
+	midnight    = "T00:00:00Z"
+	noTimeFound = "no time was found, so midnight UTC is assumed"
+)
 
 var timeOfDay = regexp.MustCompile(`(?i)(?:^|[^\d:+])(\d{1,2}):([0-5]\d)(?:(:[0-5]\d(?:\.\d+)?)((?-i:Z)|[+-]\d\d:\d\d)?)?(?: ?([ap])\.?m\b)?`)
 
@@ -151,7 +154,7 @@ var timeOfDay = regexp.MustCompile(`(?i)(?:^|[^\d:+])(\d{1,2}):([0-5]\d)(?:(:[0-
 func timeIn(printed string) (timestamp, assumed string) {
 	m := timeOfDay.FindStringSubmatch(printed)
 	if m == nil || value.Int(m[1]) > 23 {
-		return midnight, "no time was found, so midnight UTC is assumed"
+		return midnight, noTimeFound
 	}
 	hour := value.Int(m[1])
 	if m[5] != "" {

@@ -27,7 +27,7 @@ type eInvoices struct {
 }
 
 // parseEInvoices parses the file itself or its XML attachments as e-invoices. An attachment that looks like an
-// e-invoice but cannot be parsed yields a warning, and the pages are used instead. A standalone e-invoice that is
+// e-invoice but cannot be parsed holds the document, and the pages are used instead. A standalone e-invoice that is
 // damaged or of an unsupported format is an error.
 func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 	if f.Kind == decode.KindXML || f.MayBeEInvoice && in.ExpectsInvoice {
@@ -49,9 +49,8 @@ func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 	if len(out.invoices) == 0 {
 		return eInvoices{warnings: out.warnings}, nil
 	}
-	out.warnings = nil // another attachment was usable
 	if len(out.attachments) > einvoice.MaxAttachments {
-		out.attachments, out.warnings = out.attachments[:einvoice.MaxAttachments], []doc.Warning{doc.NewWarning(doc.WarnEInvoiceAttachmentLimit)}
+		out.attachments, out.warnings = out.attachments[:einvoice.MaxAttachments], append(out.warnings, doc.NewWarning(doc.WarnEInvoiceAttachmentLimit))
 	}
 	return out, nil
 }

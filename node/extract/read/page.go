@@ -39,6 +39,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	if page.TextOK && !in.PictureOnly {
 		if trusted, err := r.readTextPage(ctx, in, src, &out); trusted || err != nil {
 			dropExplainedInk(&out)
+			out.Graphics = listUnexplainedGraphics(page.Drawings, out)
 			return out, err
 		}
 	}

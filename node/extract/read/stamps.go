@@ -113,6 +113,25 @@ func isPartOfCode(place doc.Box, s doc.Symbol) bool {
 	return around(place, 0, 0).In(around(s.Box, x, y))
 }
 
+// listUnexplainedGraphics returns the graphics that are neither a barcode of p, nor mostly words that OCR has read on p.
+func listUnexplainedGraphics(all []doc.Graphic, p doc.Page) (out []doc.Graphic) {
+	const minCover = 0.7
+	for _, g := range all {
+		covered := 0
+		for _, w := range p.Words {
+			if w.Source == doc.FromOCR && w.Confidence >= certainWord {
+				common := around(w.Box, w.Box.H()/4, 0).Intersect(around(g.Box, 0, 0))
+				covered += common.Dx() * common.Dy()
+			}
+		}
+		isCode := slices.ContainsFunc(p.Symbols, func(s doc.Symbol) bool { return isPartOfCode(g.Box, s) })
+		if !isCode && float64(covered) < minCover*float64(g.Box.W()*g.Box.H()) {
+			out = append(out, g)
+		}
+	}
+	return out
+}
+
 // isSmallPrint reports whether w is one of several small lines in the mark at place, as in a company's address stamp.
 // Such lines are barely legible in the mark's image.
 func isSmallPrint(w doc.Word, place doc.Box, dpi float64) bool {

@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/floors"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/learn/eval"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
@@ -43,6 +44,7 @@ type property struct {
 type plantedCase struct {
 	properties []property
 	page       int
+	isSettled  bool // see trialScore.run
 }
 
 // plantedSets lists the data sets, unless RECTO_SETS names others.
@@ -124,7 +126,7 @@ func (r *plantedRun) plantInOutputs(t *testing.T, half string) {
 		if i >= 0 && isInHalf(id, half) && isSelected(id) {
 			o := outputs[id][vendors[i]]
 			d := o.read(t, r.files, dir)
-			r.trials.run(t, r.models, id, d, o.response(t, d), slices.Repeat(trialKinds(), outputRounds), -1)
+			r.trials.run(t, r.models, id, d, o.response(t, d), false, slices.Repeat(trialKinds(), outputRounds), -1)
 		}
 	}
 }
@@ -140,10 +142,24 @@ func (r *plantedRun) plantInLabels(t *testing.T, set, half string) {
 		}
 		for n, c := range casesOf(set, record) {
 			if name := fmt.Sprint(record.ID, "#", n); words != nil && isSelected(name) {
+				c.isSettled = isSettled(t, record.ID) && record.Fields["due_total"] == nil
 				r.measure(t, c, name, path, *words)
 			}
 		}
 	}
+}
+
+// paidByCard is the invoice of parsee_invoices that states a payment by card (model-labelled). That set has no labels of payments.
+const paidByCard = "ccm19-invoice-november-70128793"
+
+// isSettled reports whether the labels of payments allow that the invoice id is paid or collected by direct debit.
+func isSettled(t *testing.T, id string) bool {
+	t.Helper()
+	if id == paidByCard {
+		return true
+	}
+	labels := decodeAs[map[string]struct{ Payment eval.PaymentLabel }](t, readFile(t, "../../learn/replay/testdata", "payments.json"))
+	return slices.ContainsFunc(labels[id].Payment.Methods, func(method string) bool { return method != string(doc.PayByTransfer) })
 }
 
 // readHalf returns the born-digital documents of a set that belong to a half, without duplicates.
@@ -178,7 +194,7 @@ func (r *plantedRun) measure(t *testing.T, c plantedCase, name, path string, wor
 	}
 	d := readForModel(t, r.files, path, words, []byte(objectSchema(c.properties)))
 	correct := marshal(t, modelResponse{Fields: asFields(d.Type.Fields, decodeAs[any](t, marshal(t, valuesOf(c.properties))))})
-	r.trials.run(t, r.models, name, d, correct, shuffledKinds(name), trialsPerCase)
+	r.trials.run(t, r.models, name, d, correct, c.isSettled, shuffledKinds(name), trialsPerCase)
 	complete := func(response []byte) (doc.Result, int) {
 		got := r.models.answer(t, d, response)
 		return got.result, got.requests
@@ -306,7 +322,7 @@ func tableCases(r labelled) (cases []plantedCase) {
 		}
 		maps.DeleteFunc(grid, func(_ int, row map[int]string) bool { return len(row) < 2 }) // the heading of a section
 		if len(grid) > 0 {
-			cases = append(cases, plantedCase{[]property{tableOf("rows", rowsOfGrid(headings, grid))}, int(region["page"].(float64))})
+			cases = append(cases, plantedCase{properties: []property{tableOf("rows", rowsOfGrid(headings, grid))}, page: int(region["page"].(float64))})
 		}
 	}
 	return cases

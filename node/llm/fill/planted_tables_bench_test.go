@@ -39,7 +39,7 @@ func (r *plantedRun) plantInRealTables(t *testing.T, half string) {
 		})
 		d := readForModel(t, r.files, path, words, readFile(t, dir, "schemas", table.ID+".json"))
 		right := modelResponse{asFields(d.Type.Fields, object{table.List: table.typedRows(d.Type.Fields[0])}), []object{}}
-		r.trials.run(t, r.models, table.ID, d, marshal(t, right), trialKinds(), -1)
+		r.trials.run(t, r.models, table.ID, d, marshal(t, right), false, trialKinds(), -1)
 	}
 }
 

@@ -335,10 +335,14 @@ type trialScore struct {
 }
 
 // run judges the right response for document d. If it passes, run plants up to limit errors, one at a time, of the given kinds.
-func (s *trialScore) run(t *testing.T, models *commandModels, name string, d filereader.Document, right []byte, kinds []string, limit int) {
+// isSettled means that d is a paid or debited invoice whose schema has no amount due. Stopping it is right, and is not counted.
+func (s *trialScore) run(t *testing.T, models *commandModels, name string, d filereader.Document, right []byte, isSettled bool, kinds []string, limit int) {
 	t.Helper()
 	control, isVerbose := models.answer(t, d, right), os.Getenv("RECTO_FAULTS") != ""
-	if s.right.add(control.passes()); !control.passes() {
+	if !isSettled {
+		s.right.add(control.passes())
+	}
+	if !control.passes() {
 		if isVerbose {
 			t.Logf("STOPS %s: %.600v", name, slices.Concat(control.Problems, control.Doubts))
 		}

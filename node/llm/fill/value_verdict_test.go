@@ -25,7 +25,7 @@ func TestVerdict_OnAPaidInvoice(t *testing.T) {
 		{"InvoiceToPay", "total", card, 120, true},
 		{"Facture à payer", "total", settled, 120, true},
 		{`Invoice","description":"Bills that we have to pay`, "total", part, 120, true},
-		{"Invoice", "total", settled, 120, false},
+		{"Invoice", "total", settled, 120, true},
 		{"Invoice", "amount_to_pay", nil, 120, false},
 		{"Invoice", "amount_to_pay", card, 120, true},
 		{"Invoice", "amount_to_pay", settled, 120, true},
@@ -33,7 +33,7 @@ func TestVerdict_OnAPaidInvoice(t *testing.T) {
 		{"Invoice to pay", "amount_to_pay", part, 70, false},
 		{"Invoice to pay", "total", debit, 120, true},
 		{"Invoice", "amount_to_pay", debit, 120, false},
-		{"Invoice", "total", debit, 120, false},
+		{"Invoice", "total", debit, 120, true},
 	} {
 		d := withSchema(t, numberSchema(c.title, c.property, ""), slices.Concat(firstInvoice, c.notes))
 		got := judge(t, d, object{c.property: c.answer})

@@ -15,20 +15,22 @@ import (
 // an e-invoice or the text of overlays, and cannot overrule a reviewer's answer.
 func (c *session) awaitsReader() bool {
 	w := c.out.Wording
-	return w.IsUnread() && w.Cause != doc.WordingSettledOtherwise && !wording.IsEInvoice(&c.out) && !hasOverlayText(w) &&
+	return w.IsUnread() && w.Cause != doc.WordingSettledOtherwise && !wording.IsEInvoice(&c.out) && !needsPerson(w) &&
 		c.cfg.NeedsReader != nil && c.cfg.NeedsReader(w)
 }
 
-// hasOverlayText reports whether w has a line from an annotation, or from a stamp or a watermark in the text layer.
-func hasOverlayText(w *doc.Wording) bool {
-	return slices.ContainsFunc(w.Lines, func(l doc.WordingLine) bool { return l.Source == doc.WordingOnPage && l.Box == nil })
+// needsPerson reports whether w has struck-out words, words in an unread script, or a line from an annotation, or from a
+// stamp or a watermark in the text layer.
+func needsPerson(w *doc.Wording) bool {
+	return slices.ContainsFunc(w.Lines, func(l doc.WordingLine) bool { return l.Source == doc.WordingOnPage && l.Box == nil }) ||
+		slices.ContainsFunc(w.Marks, func(m doc.WordingMark) bool { return m.Kind != doc.MarkGraphic })
 }
 
 // methodToCheck returns the payment method against which the model of p checks the wording, or "" if it is not asked.
 func (c *session) methodToCheck(p doc.Provider) doc.PaymentMethod {
 	stored := c.document.Record.Result
 	isRepeated := stored != nil && stored.Wording != nil && stored.Wording.ReadBy == doc.ReadByModel // and so is cached
-	if !p.Confirms || c.out.Wording == nil || hasOverlayText(c.out.Wording) || !c.awaitsReader() && !isRepeated {
+	if !p.Confirms || c.out.Wording == nil || needsPerson(c.out.Wording) || !c.awaitsReader() && !isRepeated {
 		return ""
 	}
 	return c.out.Wording.Method

@@ -93,3 +93,23 @@ func TestWording_AModelIsNoReaderOfAnnotations(t *testing.T) {
 		t.Errorf("got %+v", got.Wording)
 	}
 }
+
+func TestWording_AModelReadsOnlyTheMarksThatItSees(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		kind             doc.MarkKind
+		hasImage, isRead bool
+	}{
+		"a stamp in the image": {doc.MarkGraphic, true, true}, "a stamp without an image": {doc.MarkGraphic, false, false},
+		"a stroke": {doc.MarkStroke, true, false},
+	} {
+		d := withUnreadWording(t)
+		d.Result.Wording.Marks, d.Picture = []doc.WordingMark{{Kind: c.kind, Page: 1}}, nil
+		if c.hasImage {
+			d.Picture = blankPicture
+		}
+		if got, _ := readWording(t, routeOf("large"), d, "unpaid"); got.Wording.IsUnread() == c.isRead {
+			t.Errorf("%s: got %+v", name, got.Wording)
+		}
+	}
+}

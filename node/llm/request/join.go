@@ -199,10 +199,16 @@ func (r *reader) joinList(s doc.FieldSpec, parts []*part) []Value {
 	return []Value{entries[0].Value}
 }
 
-// findCheckedMethod returns MethodToCheck if the model has made a statement on payment for every line, and otherwise "".
+// findCheckedMethod returns MethodToCheck if the model has made a statement on payment for every line, and has
+// received the image of every page with an unread mark. Otherwise it returns "".
 func (r *reader) findCheckedMethod() doc.PaymentMethod {
 	if r.MethodToCheck == "" || r.out.Excerpt || r.out.Redacted || r.mask != nil {
 		return ""
+	}
+	for i := range r.Finder.Text().Pages {
+		if r.hasMarkToCheck(i) && !slices.Contains(r.out.Images, r.pageNumber(i)) {
+			return ""
+		}
 	}
 	checked := map[*layout.Row]bool{}
 	for _, p := range r.answered {

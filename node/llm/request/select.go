@@ -160,7 +160,7 @@ func (r *reader) selectPages(allowsImages bool) {
 		left.bytes, left.images = formerMaxBytes, formerMaxImages
 	}
 	for rank, i := range r.rankPages() {
-		wantsImage := allowsImages && (isScan(text.Pages[i]) || r.Settings.MaxPages != 0 && r.hasMoreThanText(i))
+		wantsImage := allowsImages && (isScan(text.Pages[i]) || r.Settings.MaxPages != 0 && r.hasMoreThanText(i) || r.hasMarkToCheck(i))
 		if wantsImage && left.images > 0 {
 			pages[i] = r.addImage(pages[i], i)
 		}
@@ -228,6 +228,12 @@ func (r *reader) addImage(lines []line, page int) []line {
 
 // isScan reports whether the words of a page were read by OCR.
 func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
+
+// hasMarkToCheck reports whether the model is asked about the wording, and the page with the given index has an unread mark.
+func (r *reader) hasMarkToCheck(page int) bool {
+	return r.MethodToCheck != "" && r.Result.Wording != nil &&
+		slices.ContainsFunc(r.Result.Wording.Marks, func(m doc.WordingMark) bool { return m.Page == r.pageNumber(page) })
+}
 
 // minWordsOfTextPage is the number of words below which a page with a text layer probably shows a picture.
 const minWordsOfTextPage = 12

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 	"github.com/recto-edge/recto/node/result"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Types looks up document types.
@@ -69,6 +70,8 @@ type Decider struct {
 	Lists   reflist.Source // nil: a rule that reads a list does not pass
 	History History        // nil: the rules judge a finished document anew
 
+	State setting.Store // nil: no answer about an unread attachment is remembered
+
 	Templates Templates // may be nil
 	Modes     Modes     // nil: every type has the default review mode
 	Index     Index     // required with Modes
@@ -114,22 +117,8 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	defer endWithdrawal(next)
 	ctx = accessscope.Unrestricted(ctx) // a duplicate outside the author's access scope counts too
 	req.Reopen = updateKeptBy(next, req) || req.Reopen
-	if err := d.recordSafeguards(ctx, prev, next); err != nil {
+	if err := d.applyEarlierDecisions(ctx, prev, next, req); err != nil {
 		return err
-	}
-	if err := d.keepHolds(ctx, prev, next, req); err != nil {
-		return err
-	}
-	next.Result = accessscope.KeepProposedTypes(prev, *next)
-	if err := d.addInheritedHolds(ctx, prev, next); err != nil {
-		return err
-	}
-	if d.Templates != nil && next.Review == nil {
-		result, err := d.Templates.DoubtUndone(ctx, next.Result)
-		if err != nil {
-			return err
-		}
-		next.Result = result
 	}
 	d.applyPaymentSetting(next)
 	defer d.forgetPaymentSetting(next)
@@ -197,6 +186,31 @@ func updateKeptBy(r *doc.Record, req Request) bool {
 		r.KeptBy = ""
 	}
 	return r.KeptBy != "" && !lifecycle.IsContainer(*r)
+}
+
+// applyEarlierDecisions updates next with what follows from prev, and from the reviews of other documents.
+func (d *Decider) applyEarlierDecisions(ctx context.Context, prev doc.Record, next *doc.Record, req Request) error {
+	if err := d.recordSafeguards(ctx, prev, next); err != nil {
+		return err
+	}
+	if err := d.keepHolds(ctx, prev, next, req); err != nil {
+		return err
+	}
+	next.Result = accessscope.KeepProposedTypes(prev, *next)
+	if err := d.addInheritedHolds(ctx, prev, next); err != nil {
+		return err
+	}
+	if err := d.settleAttachments(ctx, next, req); err != nil {
+		return err
+	}
+	if d.Templates != nil && next.Review == nil {
+		result, err := d.Templates.DoubtUndone(ctx, next.Result)
+		if err != nil {
+			return err
+		}
+		next.Result = result
+	}
+	return nil
 }
 
 // dropAgreement removes the agreement of two readers from a document that is not done, so that only its review teaches.

@@ -530,6 +530,11 @@ schemas:
       credit: True for a credit note. Its amounts are still positive.
       supplier: The issuer's supplier number in your ERP system.
       company: Your organisation's company to which the document is addressed.
+  doc.Graphic:
+    description: An image, a drawing or an annotation. Straight rules and shaded areas are none.
+    properties:
+      box: Position on the page.
+      pattern: Opaque data by which the graphic is compared with others.
   doc.Page:
     description: One page of a document with its words.
     properties:
@@ -545,6 +550,7 @@ schemas:
       zone: Words of the machine-readable zone of an identity document.
       symbols: Barcodes and QR codes on the page.
       ticks: Checkboxes on the page.
+      graphics: The images, drawings and annotations on a page with a text layer, without the decoded barcodes.
       ink: The areas of a scan that look like writing, but in which OCR has read no word.
       form: Filled-in form fields.
       warnings: Warnings about the page, for people.

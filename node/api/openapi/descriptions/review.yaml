@@ -123,7 +123,7 @@ schemas:
       box: Where the cause is on the page, as x0, y0, x1, y1 in pixels.
       quote: The text that caused the hold.
       area: Present if the cause is only text in an area that you may declare free to vary.
-      habit: The cause without the amounts of this document. An approval accepts it for the supplier's later documents too. For pages_missing, that takes last_page_not_needed.
+      habit: The cause without the amounts of this document. An approval accepts it for the supplier's later documents too. For pages_missing, that takes last_page_not_needed. For an unread attachment, it is a digest of the sender and the kind of file.
       former: For a change of the layout, what the approved documents have instead. Absent if the caller may not read them, after their erasure, and in exports and deliveries.
       former_ref: An opaque reference to the former text in the approved documents. It contains none of that text.
       text: An English sentence that says what to check.

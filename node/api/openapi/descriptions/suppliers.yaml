@@ -109,14 +109,23 @@ schemas:
   doc.Wording:
     description: Whether anybody has read the free text of an invoice, any word of which may change what is to be paid.
     properties:
-      status: "unread, read, or none for an e-invoice that states its payment method and has no text to read."
+      status: "unread, read, or none for an e-invoice that states its payment method and has neither pages nor text to read."
       read_by: "Who has read the wording: person, model or earlier_invoice."
-      cause: "Why the invoice needs or needed a reader: settled_otherwise, method_assumed, first_invoice, new_words or not_compared."
+      cause: "Why the invoice needs or needed a reader: settled_otherwise, method_assumed, first_invoice, new_words, new_marks or not_compared."
       lines: The lines that no earlier invoice accounts for. They remain after they were read, except those of the email.
+      marks: The stamps, drawings and strokes that no earlier invoice accounts for. They remain after they were read.
       email_lines: Number of such lines in the covering email. They are among the lines only in API responses, while the wording is unread, and if the email is in your access scope.
-      more_lines: Number of further lines that are not listed.
+      more_lines: Number of further lines and marks that are not listed.
       method: Payment method of the earlier invoices with which the wording was compared.
       templates: The earlier invoices on which the other lines were read, named as in models.
+  doc.WordingMark:
+    description: Something on a page that needs a reader, and that Recto has not read as words.
+    properties:
+      kind: "graphic (an image, a drawing, an annotation, or unread ink on a scan), stroke (struck-out words) or script (words in a script that was not read)."
+      page: Page number, starting at 1.
+      box: Position on the page, if it is known.
+      place: Position in thousandths of the page's width, by which the mark is compared.
+      pattern: Opaque data by which the mark is compared.
   doc.WordingLine:
     description: A line of text that needs a reader.
     properties:

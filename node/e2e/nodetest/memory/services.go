@@ -60,7 +60,7 @@ func connect(ctx context.Context, r review.Reader, companies []doc.Company, log 
 	}
 	state, silent := settingtest.New(), slog.New(slog.DiscardHandler)
 	s := &Services{Log: log, State: state, Types: doctypes.New(state)}
-	s.Decider = &decision.Decider{Types: s.Types, Records: log, Index: log, History: log}
+	s.Decider = &decision.Decider{Types: s.Types, Records: log, Index: log, History: log, State: state}
 	s.Suppliers, err = suppliers.New(suppliers.Config{
 		Records: log, List: log, Digests: log, Slots: log, Decider: s.Decider, State: state, Ours: companies, Logger: silent,
 		Objects: objects,

@@ -16,7 +16,7 @@ import (
 )
 
 // CheckValues returns fs, the fields of a document of type t, with accept.OtherUnit on each number and cell that lacks a
-// conversion. It can be repeated after the values have changed.
+// conversion, and under a schema with accept.AssumedScale on each whose scale is open. It can be repeated after the values have changed.
 func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 	if len(t.Schema) == 0 && !types.IsCustom(t) {
 		return fs
@@ -32,6 +32,9 @@ func CheckValues(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 				accept.Record(f, accept.OtherUnit)
 			}
 		}
+	}
+	if len(t.Schema) > 0 {
+		d.doubtAssumedScales(t, fs)
 	}
 	return fs
 }

@@ -11,6 +11,10 @@ import (
 var (
 	GuessedLabel = define(Reason{Code: "guessed-label", By: doc.ByRules, Effect: doc.EffectDoubts, check: "guessed-label",
 		Text: "The printed label only resembles the name of the field, or the page does not show which text belongs to the label."})
+	AssumedScale = define(Reason{Code: "assumed-scale", By: doc.ByCheck, Effect: doc.EffectDoubts, check: "assumed-scale",
+		Text: "The page states a scale, such as thousands, and the field does not say which scale it wants. The value is the printed number."})
+	AssumedOwner = define(Reason{Code: "assumed-owner", By: doc.ByCheck, Effect: doc.EffectDoubts, check: "assumed-owner",
+		Text: "The page does not show that the value belongs to the party that the field names."})
 	ModelTaught = define(Reason{Code: "model-taught", By: doc.ByTemplate, Effect: doc.EffectSupports, check: "model-taught",
 		Text: "The value was read as a language model read it on earlier documents in this layout. Nobody has confirmed those."})
 	UsualReading = define(Reason{Code: "usual-reading", By: doc.ByModel, Effect: doc.EffectSupports, check: "usual-reading",
@@ -44,7 +48,7 @@ func statusFromEvidence(f doc.Field) doc.ValueStatus {
 		return doc.ValueDerived
 	case slices.ContainsFunc(a.failed, a.isContradiction) || a.has(ModelDisputes) || a.has(ModelFindsNone):
 		return doc.ValueDisputed
-	case IsGuessed(f) && !a.hasCheck(doc.CheckModelAgrees):
+	case a.hasCheck(AssumedScale.check), (IsGuessed(f) || a.hasCheck(AssumedOwner.check)) && !a.hasCheck(doc.CheckModelAgrees):
 		return doc.ValueGuessed
 	case a.isInferred(f):
 		return doc.ValueDerived
@@ -78,6 +82,16 @@ func MissesTotal(f doc.Field) bool {
 
 // IsGuessed reports whether the field or table cell f was found by a label that only resembles its name.
 func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel.check) }
+
+// DescribeAssumption returns the sentence about the assumed scale or owner of f, or "".
+func DescribeAssumption(f doc.Field) string {
+	for _, r := range []*Reason{AssumedScale, AssumedOwner} {
+		if slices.Contains(f.Checks, r.check) {
+			return r.Text
+		}
+	}
+	return ""
+}
 
 // IsUnchecked reports whether f cannot be checked against the page, and nothing else confirms or contradicts f. The
 // status of such a value is derived, because the documented set of statuses is closed.

@@ -168,9 +168,7 @@ func (p *Page) placeOf(page int, m doc.Mark) markPlace {
 
 // coincides reports whether other covers most of m.
 func (m markPlace) coincides(other markPlace) bool {
-	a, b := m.Box, other.Box
-	width, height := min(a[2], b[2])-max(a[0], b[0]), min(a[3], b[3])-max(a[1], b[1])
-	return m.Page == other.Page && width > 0 && 2*width*height > a.W()*a.H()
+	return m.Page == other.Page && m.Box.IsMostlyIn(other.Box)
 }
 
 // hasSimilarWord reports whether the document has the squashed word, apart from a few misread letters.

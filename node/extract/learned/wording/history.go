@@ -42,16 +42,12 @@ func (h History) Compare(res *doc.Result, text *terms.Text) *doc.Wording {
 	if !NeedsReader(res) {
 		return nil
 	}
-	lines := terms.ListNoteWording(res)
-	if len(lines) > 0 || !hasStatedData(res) {
-		lines = append(text.ListPageWording(res), lines...)
-	}
-	return h.judge(res, doc.Wording{Lines: lines})
+	return h.judge(res, doc.Wording{Lines: append(text.ListPageWording(res), terms.ListNoteWording(res)...), Marks: listMarks(text.Pages())})
 }
 
-// hasStatedData reports whether res is an e-invoice that states its payment method.
-func hasStatedData(res *doc.Result) bool {
-	return IsEInvoice(res) && payment.Proposed(res).MethodBasis == doc.MethodStated
+// isOnlyData reports whether res is an e-invoice without pages that states its payment method.
+func isOnlyData(res *doc.Result) bool {
+	return res.Pages == 0 && IsEInvoice(res) && payment.Proposed(res).MethodBasis == doc.MethodStated
 }
 
 // Update returns the wording of r for its current values, its review, its covering email and h, none of which need be
@@ -63,7 +59,7 @@ func (h History) Update(r doc.Record, coveringText string) *doc.Wording {
 		return nil
 	}
 	w := doc.Wording{Cause: doc.WordingNotCompared}
-	if res.Wording != nil {
+	if res.Wording != nil && (res.Wording.Status != doc.WordingNone || res.Pages == 0) { // earlier releases skipped an e-invoice's pages
 		w = *res.Wording
 	}
 	if r.IsWordingApproved() {
@@ -125,11 +121,12 @@ func (h History) Has(template string) bool {
 	return slices.ContainsFunc(h, func(e Entry) bool { return e.Template == template })
 }
 
-// judge returns w, the wording of res, without the words that h accounts for, and with its status and its cause.
+// judge returns w, the wording of res, without the words and marks that h accounts for, and with its status and its cause.
 func (h History) judge(res *doc.Result, w doc.Wording) *doc.Wording {
 	p, vouching := payment.Proposed(res), h.vouchingFor(res)
-	isExempt := len(w.Lines)+w.MoreLines+len(w.Templates) == 0 && hasStatedData(res)
+	isExempt := len(w.Lines)+w.MoreLines+len(w.Templates) == 0 && isOnlyData(res)
 	w.Lines, w.Templates = vouching.removeRead(w.Lines, w.Templates)
+	w.Marks, w.Templates = vouching.removeReadMarks(w.Marks, w.Templates)
 	w.Status, w.ReadBy, w.Method = doc.WordingUnread, "", p.Method
 	switch {
 	case w.Cause == doc.WordingNotCompared:
@@ -141,6 +138,8 @@ func (h History) judge(res *doc.Result, w doc.Wording) *doc.Wording {
 		w.Cause = doc.WordingMethodAssumed
 	case len(vouching) == 0:
 		w.Cause = doc.WordingFirstInvoice
+	case len(w.Lines) == 0 && len(w.Marks) > 0:
+		w.Cause = doc.WordingNewMarks
 	case len(w.Lines)+w.MoreLines > 0:
 		w.Cause = doc.WordingNewWords
 	default:
@@ -151,6 +150,9 @@ func (h History) judge(res *doc.Result, w doc.Wording) *doc.Wording {
 	}
 	if len(w.Lines) > maxLines {
 		w.Lines, w.MoreLines = w.Lines[:maxLines], w.MoreLines+len(w.Lines)-maxLines
+	}
+	if len(w.Marks) > maxMarks {
+		w.Marks, w.MoreLines = w.Marks[:maxMarks], w.MoreLines+len(w.Marks)-maxMarks
 	}
 	return &w
 }

@@ -1,6 +1,6 @@
-// Package wording decides whether the wording of an invoice has been read, by comparing its words with those of the
-// supplier's read invoices. It understands none of the words: a word is harmless only because a reader has seen it on an
-// invoice that was then settled in the same way.
+// Package wording decides whether the wording of an invoice has been read, by comparing its words and marks with those
+// of the supplier's read invoices. It understands none of them: a word or a mark is harmless only because a reader has seen it
+// on an invoice that was then settled in the same way.
 package wording
 
 import (
@@ -32,6 +32,8 @@ type Reading struct {
 	// Words holds all words of the invoice, and Reasons those that may have caused an answer. Both are sorted.
 	Words   []uint32 `json:"words,omitempty"`
 	Reasons []uint32 `json:"reasons,omitempty"`
+	// Marks holds the distinct marks of the invoice. The stored pages of an earlier release may lack graphics.
+	Marks []doc.WordingMark `json:"marks,omitempty"`
 }
 
 // Supplier identifies the issuer of an invoice.
@@ -74,6 +76,7 @@ func Learn(r doc.Record, pages []doc.Page, coveringText string) *Reading {
 		Supplier: SupplierOf(res), Method: p.Method, Words: digestWords(append(wordsOf(lines), text.ListPageWords()...)),
 		IsAnswer:   p.Method != doc.PayByTransfer && p.MethodBasis != doc.MethodStated && !isExplained,
 		IsAdjusted: p.Method != doc.PayNothing && differsFromTotal(res, p) && hasEnteredDeduction(res),
+		Marks:      learnMarks(pages),
 	}
 	if reading.IsAnswer {
 		reading.Reasons = digestWords(wordsOf(lines))

@@ -2,6 +2,7 @@ package decode
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/value"
 )
 
 // This file decides what becomes of each part of an e-mail: a document, or a warning with the reason why not.
@@ -55,6 +57,29 @@ func (u *unpacker) skip(name, reason string) {
 		return
 	}
 	u.warn(doc.WarnPartSkipped, name, reason)
+}
+
+// omitAttachment holds a container for a file that was not read, with the warning w. For the attachment of an e-mail, w
+// identifies the sender and the kind of file, so that a reviewer's answer can be remembered.
+func (u *unpacker) omitAttachment(f mailFile, w doc.Warning) {
+	if u.letter != nil {
+		if from, err := mail.ParseAddress(lastAddress.FindString(u.letter.header.Get("From"))); err == nil {
+			w = w.FromSender(from.Address, cmp.Or(path.Ext(f.name), f.mediaType))
+		}
+	}
+	u.addWarning(w)
+}
+
+// lastAddress matches the address at the end of a From header, whose display name may be malformed.
+var lastAddress = regexp.MustCompile(`<[^<>]+>\s*$|[^\s<>"]+@[^\s<>"]+\s*$`)
+
+// omitText lists a text file that is no document. Any text in an attachment holds the e-mail.
+func (u *unpacker) omitText(f mailFile, text, reason string) {
+	if u.letter == nil || !value.HasAlnum(text) {
+		u.skip(f.name, reason)
+		return
+	}
+	u.omitAttachment(f, doc.NewWarning(doc.WarnPartOmitted, f.name, reason))
 }
 
 // memoryPart returns a Part with the content b.
@@ -100,7 +125,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case kind == "" && isXLS(bytes.NewReader(f.data), int64(len(f.data))):
 		u.parts = append(u.parts, memoryPart(f.name, KindOffice, f.data))
 	case kind == "" && (strings.EqualFold(path.Ext(f.name), ".csv") || f.mediaType == "text/csv") && u.letter != nil:
-		u.skip(f.name, reasonTable)
+		u.omitText(f, string(f.data), reasonTable)
 		var table letter
 		u.addPiece(&table, bodyPiece{mediaType: plainType, declared: f.charset, data: f.data})
 		u.addUnreadText(&table)
@@ -109,7 +134,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case kind == "" && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)), kind == KindXML && receipts.Match(head):
 		u.skip(f.name, reasonAncillary)
 	case kind == "":
-		u.warn(doc.WarnPartOmitted, f.name, describe(head))
+		u.omitAttachment(f, doc.NewWarning(doc.WarnPartOmitted, f.name, describe(head)))
 	case u.letter != nil && mayBeLogo(f, kind):
 		u.letter.images = append(u.letter.images, mailImage{f, kind, len(u.parts)})
 		fallthrough
@@ -152,7 +177,7 @@ func (u *unpacker) addTextFile(f mailFile) {
 	case err != nil:
 		u.warn(doc.WarnPartOmitted, f.name, errorText(officeError(err)))
 	case len(amountsIn(text)) == 0:
-		u.skip(f.name, reasonNoAmount)
+		u.omitText(f, text, reasonNoAmount)
 		u.addUnreadText(&body)
 	default:
 		u.parts = append(u.parts, body.part(f.name))

@@ -312,3 +312,27 @@ func FuzzMbox(f *testing.F) {
 	f.Add(fixture(f, "mail/mbox-two.mbox"))
 	f.Fuzz(func(t *testing.T, b []byte) { walk(t, append([]byte("From "), b[min(len(b), 5):]...)) })
 }
+
+func TestUUEncodedAttachment(t *testing.T) {
+	content, encoded := textPDF("Invoice no. A-17"), "begin 644 other-name.pdf\r\n"
+	for line := range slices.Chunk(content, 45) {
+		encoded += string(rune(' ' + len(line)))
+		for b := range slices.Chunk(append(slices.Clone(line), make([]byte, (3-len(line)%3)%3)...), 3) {
+			encoded += string([]byte{' ' + b[0]>>2, ' ' + (b[0]<<4|b[1]>>4)&63, ' ' + (b[1]<<2|b[2]>>6)&63, ' ' + b[2]&63})
+		}
+		encoded += "\r\n"
+	}
+	for end, isCut := range map[string]bool{"`\r\nend\r\n": false, "": true} {
+		f := open(t, mixed("Content-Type: application/pdf; name=invoice.pdf\r\nContent-Transfer-Encoding: X-UUEncode\r\n\r\n"+encoded+end))
+		if !slices.Equal(names(f), []string{"invoice.pdf"}) || isIncomplete(f) != isCut {
+			t.Fatalf("parts %q, warnings %q", names(f), f.Warnings)
+		}
+		r, err := f.Parts[0].Open()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := io.ReadAll(r); err != nil || !bytes.Equal(got, content) {
+			t.Errorf("the attachment has changed: %v", err)
+		}
+	}
+}

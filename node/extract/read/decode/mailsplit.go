@@ -85,8 +85,11 @@ func (h *headerlessParts) hasPartAfterEnd() bool {
 
 // transferEncoding returns the Content-Transfer-Encoding of a part if the content must be decoded, and otherwise "".
 func transferEncoding(h mail.Header) string {
-	if name := strings.ToLower(strings.TrimSpace(h.Get("Content-Transfer-Encoding"))); name == "base64" || name == "quoted-printable" {
+	switch name := strings.ToLower(strings.TrimSpace(h.Get("Content-Transfer-Encoding"))); name {
+	case "base64", "quoted-printable":
 		return name
+	case "x-uuencode", "uuencode", "x-uue", "uue":
+		return "uuencode"
 	}
 	return ""
 }
@@ -99,10 +102,25 @@ func readContent(h mail.Header, body io.Reader, limit int64) ([]byte, error) {
 		encoded, err := io.ReadAll(io.LimitReader(noBlanks{body}, 4*(limit+1))) // with padding, a byte may take four
 		content, corrupt := decodeBase64(encoded)
 		return content, errors.Join(err, corrupt)
+	case "uuencode":
+		return readUUEncoded(body, limit)
 	case "quoted-printable":
 		body = quotedprintable.NewReader(body)
 	}
 	return io.ReadAll(io.LimitReader(body, limit+1))
+}
+
+// readUUEncoded is like readContent for a uuencoded part. It returns a part without the line "begin" unchanged.
+func readUUEncoded(body io.Reader, limit int64) ([]byte, error) {
+	encoded, err := io.ReadAll(io.LimitReader(body, 2*(limit+1)))
+	_, files := uudecode(encoded)
+	switch {
+	case len(files) == 0:
+		return encoded, err
+	case len(files) > 1 || !bytes.Contains(encoded, []byte("\nend")):
+		err = errors.Join(err, io.ErrUnexpectedEOF)
+	}
+	return files[0].body, err
 }
 
 // decodeBase64 decodes base64 that may consist of several padded pieces. If a later piece is invalid, as a footer would be,

@@ -55,6 +55,8 @@ type Page struct {
 	WarningDetails []doc.Warning
 	// Overlays are the texts of annotations, and of stamps and watermarks in the text layer.
 	Overlays []string
+	// Drawings are the images, drawings and annotations on a page that is TextOK.
+	Drawings []doc.Graphic
 	// OverlayObjects is the number of annotations, and of images painted after a trusted text layer.
 	OverlayObjects int
 

@@ -147,6 +147,7 @@ func (p *pdfPages) analyse(ctx context.Context, pg *Page, n int, src *PDFPage) e
 		markRaised(body)
 		pg.Words = lines(layer.small.separateStruck(body, src.Strokes), place)
 		pg.Rulings = rulings.FindInRendering(grey.Of(turn(layer.small.img, turned)), pg.Words, place.scale/layer.small.scale)
+		pg.Drawings = layer.small.findGraphics(layer.words, src.Annotations, place)
 		pg.Garbled = locateGarbled(layer.garbled, pg.Words, place)
 		p.attachImages(pg, n, src, layer, place)
 		for _, pic := range src.Pictures {

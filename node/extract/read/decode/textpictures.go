@@ -7,6 +7,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/graphics"
 	"github.com/recto-edge/recto/node/extract/read/office"
 )
 
@@ -55,7 +56,26 @@ func (p *textPages) paintPictures(ctx context.Context, pg *Page, from office.Pag
 		pg.TextOK, pg.Overprint = false, pg.Words
 		pg.Words, pg.Blocks, pg.Pictures, pg.Rest, pg.preview = nil, nil, nil, nil, nil
 	}
+	pg.Drawings = findGraphicsInPictures(pg, canvas)
 	return nil
+}
+
+// findGraphicsInPictures returns the graphics within pg.Pictures. canvas is the image of pg.
+func findGraphicsInPictures(pg *Page, canvas image.Image) []doc.Graphic {
+	if len(pg.Pictures) == 0 {
+		return nil
+	}
+	place := placer{scale: pg.DPI / 72, width: float64(pg.Width), height: float64(pg.Height)}
+	reduce := func(n int) int { return int(float64(n) * graphics.DPI / pg.DPI) }
+	small := view{img: image.NewGray(image.Rect(0, 0, reduce(pg.Width), reduce(pg.Height))), scale: graphics.DPI / 72}
+	draw.Draw(small.img, small.img.Rect, image.White, image.Point{}, draw.Src)
+	for _, b := range pg.Pictures {
+		corner := image.Pt(reduce(b[0]), reduce(b[1]))
+		scaled := image.NewRGBA(image.Rect(0, 0, reduce(b.W()), reduce(b.H())).Add(corner))
+		draw.BiLinear.Scale(scaled, scaled.Rect, canvas, image.Rect(b[0], b[1], b[2], b[3]), draw.Src, nil)
+		draw.Draw(small.img, scaled.Rect, scaled, corner, draw.Src)
+	}
+	return small.findGraphics(nil, nil, place)
 }
 
 // decodePicture returns the displayed part of an embedded image, turned as it is displayed.

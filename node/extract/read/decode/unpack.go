@@ -65,11 +65,15 @@ type unpacker struct {
 const maxWarnings = 400
 
 func (u *unpacker) warn(code doc.WarningCode, args ...any) {
+	u.addWarning(doc.NewWarning(code, args...))
+}
+
+func (u *unpacker) addWarning(w doc.Warning) {
 	if len(u.warnings) >= maxWarnings {
 		u.unlisted++
 		return
 	}
-	u.warnings = append(u.warnings, doc.NewWarning(code, args...))
+	u.warnings = append(u.warnings, w)
 }
 
 // warnOnce is warn for a warning that several parts may cause.
@@ -209,7 +213,7 @@ func (u *unpacker) checkDepth(name string, depth int) error {
 // office keeps an Office document that can be read.
 func (u *unpacker) office(b []byte, kind office.Format, name string) {
 	if !kind.Readable() {
-		u.warn(doc.WarnPartUnsupported, name, kind)
+		u.omitAttachment(mailFile{name: name}, doc.NewWarning(doc.WarnPartUnsupported, name, kind))
 		return
 	}
 	u.parts = append(u.parts, memoryPart(name, KindOffice, b))

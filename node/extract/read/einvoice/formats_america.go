@@ -120,6 +120,7 @@ var nfe = format{
 	taxes: []rowMapping{nfeTax("vST"), nfeTax("vFCPST"), nfeTax("vII"), nfeTax("vIPI"), nfeTax("vIPIDevol")},
 	lines: []rowMapping{{brInvoice + "det", queries{
 		"pos": "@nItem", "article_no": "prod/cProd", "description": "prod/xProd", "quantity": "prod/qCom", "unit": "prod/uCom",
+		"note":       "infAdProd",
 		"unit_price": "prod/vUnCom", "allowances": "prod/vDesc", "line_total": "+prod/vProd-prod/vDesc",
 	}}},
 	codes: map[string]map[string]string{"country": {"1058": "BR"}},

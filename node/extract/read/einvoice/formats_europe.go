@@ -51,7 +51,7 @@ var ksef = format{
 	},
 	payment:      ksefPayment,
 	dueDates:     ksefDueDates,
-	notes:        []string{"Fa/PrzyczynaKorekty", "Fa/DodatkowyOpis[NrWiersza!]/Klucz|Wartosc", "Stopka/Informacje/StopkaFaktury"},
+	notes:        []string{"Fa/PrzyczynaKorekty", "Fa/DodatkowyOpis/Klucz|Wartosc", "Stopka/Informacje/StopkaFaktury"},
 	taxCurrency:  "PLN",
 	roundsTotals: true,
 	dueAdjustments: []query{
@@ -176,6 +176,7 @@ var fatturaPA = format{
 	}}},
 	lines: []rowMapping{{"FatturaElettronicaBody/DatiBeniServizi/DettaglioLinee", queries{
 		"pos": "NumeroLinea", "article_no": "CodiceArticolo/CodiceValore", "description": "Descrizione", "quantity": "Quantita",
+		"note": "*AltriDatiGestionali/RiferimentoTesto",
 		"unit": "UnitaMisura", "unit_price": "PrezzoUnitario", "tax_rate": "AliquotaIVA", "line_total": "PrezzoTotale",
 		"discount_percent": "ScontoMaggiorazione[Tipo=SC]/Percentuale -ScontoMaggiorazione[Tipo=MG]/Percentuale",
 		"unit_discount":    "+ScontoMaggiorazione[Tipo=SC]/Importo-ScontoMaggiorazione[Tipo=MG]/Importo",
@@ -276,6 +277,7 @@ var facturae = format{
 	},
 	lines: []rowMapping{{esInvoice + "Items/InvoiceLine", queries{
 		"pos": "SequenceNumber", "article_no": "ArticleCode", "description": "ItemDescription", "quantity": "Quantity",
+		"note":       "AdditionalLineItemInformation",
 		"unit_price": "UnitPriceWithoutTax", "tax_rate": "TaxesOutputs/Tax/TaxRate", "line_total": "GrossAmount",
 		"allowances": "+DiscountsAndRebates/Discount/DiscountAmount", "charges": "+Charges/Charge/ChargeAmount",
 	}}},
@@ -348,6 +350,7 @@ var ebInterface = format{
 	},
 	lines: []rowMapping{{"Details/ItemList/ListLineItem", queries{
 		"pos": "PositionNumber", "article_no": "ArticleNumber", "description": "Description", "quantity": "Quantity", "unit": "Quantity@Unit",
+		"note":       "*AdditionalInformation",
 		"unit_price": "UnitPrice", "price_quantity": "UnitPrice[@BaseQuantity!=1]@BaseQuantity", "tax_rate": "TaxItem/TaxPercent VATRate|TaxRate",
 		"line_total": "LineItemAmount", "allowances": "+" + atAdjustments + "ReductionListLineItem/Amount",
 		"charges": "+" + atAdjustments + "SurchargeListLineItem|OtherVATableTaxListLineItem/Amount|TaxAmount",

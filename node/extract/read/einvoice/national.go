@@ -112,7 +112,7 @@ var (
 		{"pos", doc.Text}, {"article_no", doc.Text}, {"description", doc.Text}, {"quantity", doc.Number}, {"unit", doc.Text},
 		{"unit_price", doc.Number}, {"gross_unit_price", doc.Number}, {"price_quantity", doc.Number}, {"discount_percent", doc.Percent},
 		{"unit_discount", doc.Number}, {"tax_rate", doc.Percent}, {"line_total", doc.Money}, {"gross_line_total", doc.Money},
-		{"allowances", doc.Money}, {"charges", doc.Money},
+		{"allowances", doc.Money}, {"charges", doc.Money}, {"note", doc.Text},
 	}
 )
 

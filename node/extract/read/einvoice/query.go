@@ -15,6 +15,7 @@ import (
 //	=X          the constant X
 //	A&B         the values of A and B, joined by a space
 //	=PL&A       the value of A with the prefix PL, unless the value already has that prefix
+//	*A          all values at A, each on a line
 //	+A-B        the sum of all amounts at A, less all amounts at B
 type query string
 
@@ -24,6 +25,8 @@ func (q query) evaluate(n *markup.Node) string {
 		var s string
 		if alternative[0] == '+' || alternative[0] == '-' {
 			s = sumTerms(n, alternative)
+		} else if path, ok := strings.CutPrefix(alternative, "*"); ok {
+			s = strings.Join(selectValues(n, path), "\n")
 		} else {
 			s = joinParts(n, strings.Split(alternative, "&"))
 		}

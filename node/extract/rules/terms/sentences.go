@@ -54,6 +54,9 @@ func Read(pages []doc.Page) *Text {
 	return t
 }
 
+// Pages returns the pages of t as they were read.
+func (t *Text) Pages() []doc.Page { return t.pages }
+
 // sentenceEnd does not match after an abbreviation of two letters or the day of a date.
 var sentenceEnd = pattern.New(`(?:(?:\pL{3}|\d{4}| a[bf]|[.,]\d\d|\))\.|[!?]) (\p{Lu})`)
 

@@ -78,16 +78,40 @@ func (t *Text) ListPageWords() (words []string) {
 	return words
 }
 
-// ListNoteWording returns the lines in the notes, the payment terms and the payment means text of the e-invoice res that
-// need a reader.
+// ListNoteWording returns the lines in the notes, the items' notes, the payment terms and the payment means text of the
+// e-invoice res that need a reader.
 func ListNoteWording(res *doc.Result) (lines []doc.WordingLine) {
+	list := func(raw string) {
+		text := wrappedLine.ReplaceAllString(subjectCode.ReplaceAllString(raw, ""), "$1 $2")
+		lines = append(lines, ListTextWording(res, text, doc.WordingInNote)...)
+	}
 	for _, f := range res.Fields {
-		if f.Source == doc.FromXML && slices.Contains([]string{"notes", "payment_terms", payment.FieldMeansText}, f.Name) {
-			text := wrappedLine.ReplaceAllString(subjectCode.ReplaceAllString(cmp.Or(f.Raw, f.Value), ""), "$1 $2")
-			lines = append(lines, ListTextWording(res, text, doc.WordingInNote)...)
+		switch {
+		case f.Source != doc.FromXML:
+		case slices.Contains([]string{"notes", "payment_terms", payment.FieldMeansText}, f.Name):
+			list(cmp.Or(f.Raw, f.Value))
+		default:
+			list(joinItemNotes(f))
 		}
 	}
 	return lines
+}
+
+// itemNote names the column with the free text of an e-invoice's item.
+const itemNote = "note"
+
+// joinItemNotes returns the distinct notes in the rows of table as paragraphs.
+func joinItemNotes(table doc.Field) string {
+	var notes []string
+	seen := map[string]bool{}
+	for _, row := range table.Rows {
+		for _, cell := range row {
+			if text := cmp.Or(cell.Raw, cell.Value); cell.Name == itemNote && !seen[text] {
+				seen[text], notes = true, append(notes, text)
+			}
+		}
+	}
+	return strings.Join(notes, "\n\n")
 }
 
 // ListTextWording returns the lines of text, which accompanies the invoice res, that need a reader.
@@ -141,7 +165,7 @@ func collectValues(res *doc.Result) invoiceValues {
 				if cell.Box != nil && f.Name != totals.FieldTaxes && cell.Type != doc.Percent { // a rate may stand among the totals
 					v.items[cell.Page] = v.items[cell.Page].Union(*cell.Box)
 				}
-				if cell.Type == doc.Text && f.Name != totals.FieldTaxes { // a subject line often repeats an item
+				if cell.Type == doc.Text && f.Name != totals.FieldTaxes && cell.Name != itemNote { // a subject line often repeats an item
 					v.addWords(cell.Value)
 				}
 			}
