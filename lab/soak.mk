@@ -21,6 +21,10 @@ soak-safeguards: build ## SEEDS=30 random request sequences against approvals, h
 
 RECTO_SEEDS ?= 20
 CLUSTERS    ?= 4
+.PHONY: soak-filing
+soak-filing: test-deps build ## RECTO_SEEDS=20 runs of filing on three nodes with a paused leader and a restore, CLUSTERS=4 at a time; RECTO_SHARE=1 uses Samba
+	RECTO_FIRST_SEED=$(RECTO_FIRST_SEED) RECTO_SEEDS=$(RECTO_SEEDS) $(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 120m -parallel $(CLUSTERS) -run TestFiling_UnderChanges -v ./node/e2e
+
 .PHONY: soak-unattended
 soak-unattended: test-deps build ## RECTO_SEEDS=20 runs of random provider failures and admin actions on three nodes, CLUSTERS=4 at a time
 	RECTO_FIRST_SEED=$(RECTO_FIRST_SEED) RECTO_SEEDS=$(RECTO_SEEDS) $(GO) test -count=1 -timeout 120m -parallel $(CLUSTERS) -run TestUnattended -v ./lab/unattended

@@ -4,47 +4,67 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
+	"time"
+
+	"github.com/minio/minio-go/v7"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
-// TestFiling_UnderChangesAndLeaderKills adds, corrects, reopens, rejects, joins and erases documents on three nodes, and
-// kills the leader twice while it files. The folder must then hold exactly the finished documents, under their current
-// names. RECTO_SEED sets the seed, and RECTO_STEPS the number of steps.
-func TestFiling_UnderChangesAndLeaderKills(t *testing.T) {
+// TestFiling_UnderChangesFailoversAndARestore adds, corrects, reopens, rejects, joins and erases documents on three nodes.
+// It pauses and kills the leader while that moves files, and finally restores an older backup. A folder and a versioned
+// bucket must hold exactly the finished documents, under their current names. RECTO_FIRST_SEED and RECTO_SEEDS select the
+// seeds, and RECTO_STEPS sets the number of steps. With RECTO_SHARE=1, the folder is on a Samba server.
+func TestFiling_UnderChangesFailoversAndARestore(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	run := startFilingRun(t)
-	for range 6 {
-		run.add()
+	server, first := buckettest.NewServer(t), envNumber("RECTO_FIRST_SEED", 1)
+	for seed := first; seed < first+envNumber("RECTO_SEEDS", 1); seed++ {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			t.Parallel()
+			run := startFilingRun(t, server, seed)
+			run.play(int(envNumber("RECTO_STEPS", 30)))
+			t.Logf("accepted requests: %v", run.accepted)
+		})
 	}
-	actions := []func(){run.add, run.add, run.add, run.correct, run.correct, run.correct, run.reopen, run.reject, run.join, run.erase}
-	steps, order := int(envNumber("RECTO_STEPS", 60)), []int{}
+}
+
+func (r *filingRun) play(steps int) {
+	for range 6 {
+		r.add()
+	}
+	actions := []func(){r.add, r.add, r.add, r.correct, r.correct, r.correct, r.reopen, r.reject, r.join, r.erase}
+	backup := filepath.Join(r.t.TempDir(), "backup.tar")
+	events := map[int]func(){steps / 4: r.pauseLeader, steps / 2: r.killLeader, 2 * steps / 3: func() { r.client.command("", "backup", backup) }}
+	var order []int
 	for step := 1; step <= steps; step++ {
 		if len(order) == 0 {
-			order = run.random.Perm(len(actions))
+			order = r.random.Perm(len(actions))
 		}
 		actions[order[0]]()
-		if order = order[1:]; step == steps/3 || step == 2*steps/3 {
-			run.add()
-			run.killLeader()
+		if order = order[1:]; events[step] != nil {
+			events[step]()
 		}
 	}
-	run.check()
-	t.Logf("accepted requests: %v", run.accepted)
+	r.check()
+	r.restore(backup)
+	r.checkVersions()
 	for _, action := range []string{"/review", "/reopen", "/reject", "/join", ""} {
-		if run.accepted[action] == 0 && steps >= 60 {
-			t.Errorf("no request %q was accepted", action)
+		if r.accepted[action] == 0 && steps >= 30 {
+			r.t.Errorf("no request %q was accepted", action)
 		}
 	}
 }
@@ -56,12 +76,19 @@ type filingRun struct {
 	nodes    []*process
 	client   *process // a node that is running
 	dir      string
+	server   *buckettest.Server
+	bucket   string
 	serial   int
 	accepted map[string]int // requests by the suffix of their path
 }
 
-func startFilingRun(t *testing.T) *filingRun {
-	r := &filingRun{t: t, random: testenv.Rand(t, 0, 0), dir: t.TempDir(), accepted: map[string]int{}}
+func startFilingRun(t *testing.T, server *buckettest.Server, seed uint64) *filingRun {
+	r := &filingRun{t: t, random: rand.New(rand.NewPCG(seed, 0)), dir: t.TempDir(), server: server, bucket: fmt.Sprint("dms-", seed), accepted: map[string]int{}}
+	if os.Getenv("RECTO_SHARE") != "" {
+		r.dir = mountSambaShare(t)
+	}
+	server.CreateBucket(r.bucket, "")
+	succeed(t, server.EnableVersioning(t.Context(), r.bucket))
 	r.nodes = []*process{newProcess(t), newProcess(t), newProcess(t)}
 	r.client = r.nodes[0]
 	firstPeer := r.client.peer
@@ -78,8 +105,15 @@ func startFilingRun(t *testing.T) *filingRun {
 	}
 	r.awaitLeader()
 	r.client.ask(http.MethodPut, "/api/v1/types/referral/schema", filedReferralSchema, http.StatusOK, nil)
-	r.client.command("", "connect", "filing", "add", "dms", r.dir, "--type", "referral", "--name", filedReferralPattern)
+	r.addFilings()
 	return r
+}
+
+func (r *filingRun) addFilings() {
+	common := []string{"--type", "referral", "--name", filedReferralPattern, "--existing"}
+	r.client.command("", append([]string{"connect", "filing", "add", "dms", r.dir}, common...)...)
+	r.client.command(buckettest.Secret, append([]string{"connect", "filing", "add", "s3", "http://" + r.server.Addr + "/" + r.bucket,
+		"--access-key", buckettest.User, "--secret", "-", "--private", "127.0.0.1"}, common...)...)
 }
 
 // awaitLeader waits until the cluster tolerates the loss of a node, and returns the index of the leader.
@@ -95,17 +129,94 @@ func (r *filingRun) awaitLeader() (leader int) {
 	return leader
 }
 
-// killLeader kills the leader just after a correction, waits until another node has filed a document, and restarts it.
+// interruptLeader corrects a document, and calls interrupt at a random moment while the leader moves its files.
+func (r *filingRun) interruptLeader(interrupt func(leader *process)) (leader *process, id doc.ID) {
+	index := r.awaitLeader()
+	leader, r.client = r.nodes[index], r.nodes[(index+1)%len(r.nodes)]
+	id = r.pick(1, doc.StateDone)[0].ID
+	r.check()
+	delay, done := time.Duration(r.random.IntN(30_000))*time.Microsecond, make(chan struct{})
+	go func() {
+		defer close(done)
+		for began := time.Now(); time.Since(began) < 5*time.Second; time.Sleep(time.Millisecond) {
+			if work, _ := filepath.Glob(filepath.Join(r.dir, ".recto/work", string(id)+"*")); len(work) > 0 {
+				break
+			}
+		}
+		time.Sleep(delay)
+		interrupt(leader)
+	}()
+	r.approve(id)
+	<-done
+	return leader, id
+}
+
+// pauseLeader stops the leader until another node has filed a second correction. The document is erased once the former
+// leader has resumed.
+func (r *filingRun) pauseLeader() {
+	leader, id := r.interruptLeader(func(leader *process) { _ = leader.running.Signal(syscall.SIGSTOP) })
+	r.approve(id)
+	r.check()
+	succeed(r.t, leader.running.Signal(syscall.SIGCONT))
+	r.awaitLeader()
+	r.check()
+	r.send(http.MethodDelete, id, "", "")
+	r.add()
+	r.check()
+}
+
+// killLeader kills the leader, waits until another node has filed a document, and restarts it.
 func (r *filingRun) killLeader() {
-	leader := r.awaitLeader()
-	r.client = r.nodes[(leader+1)%len(r.nodes)]
-	r.correct()
-	r.nodes[leader].kill()
+	leader, _ := r.interruptLeader((*process).kill)
 	r.add()
 	r.correct()
 	r.check()
-	r.nodes[leader].start()
-	r.nodes[leader].ready()
+	leader.start()
+	leader.ready()
+}
+
+// restore loses all nodes, and restores an older backup on a new one. The files must stay, even if their documents get
+// further revisions, until a person decides.
+func (r *filingRun) restore(backup string) {
+	before := r.filedStems()
+	for _, p := range r.nodes {
+		p.kill()
+	}
+	r.client = newProcess(r.t)
+	r.client.start()
+	r.client.ready()
+	r.client.command("", "backup", "restore", backup)
+	r.addFilings()
+	restored := r.filedStems()
+	for _, id := range restored {
+		r.send(http.MethodPost, id, "/tags", `{"add": ["seen"]}`)
+	}
+	r.add() // once it is filed, so are the tags
+	wanted := maps.Clone(before)
+	for stem, id := range r.filedStems() {
+		if restored[stem] == "" {
+			wanted[stem] = id
+		}
+	}
+	r.checkFiles(func() map[string]doc.ID { return wanted })
+
+	var differing []doc.ID
+	for _, pair := range [][2]map[string]doc.ID{{before, restored}, {restored, before}} {
+		for stem, id := range pair[0] {
+			if pair[1][stem] != id {
+				differing = append(differing, id)
+			}
+		}
+	}
+	for _, name := range []string{"dms", "s3"} {
+		r.client.until("the filing "+name+" holds the documents that differ", func() bool {
+			_, held, _ := r.client.call(http.MethodGet, "/api/v1/filing/"+name+"/held", nil)
+			return !slices.ContainsFunc(differing, func(id doc.ID) bool { return !strings.Contains(string(held), string(id)) })
+		})
+		r.client.command("", "connect", "filing", "decide", name, "all", "--keep", "recto")
+	}
+	r.t.Logf("%d names differ after the restore", len(differing))
+	r.check()
 }
 
 // send changes a document. The node may refuse, because the document is in the wrong state.
@@ -187,27 +298,56 @@ func (r *filingRun) join() {
 
 func (r *filingRun) erase() { r.send(http.MethodDelete, r.pick(1, doc.StateDone)[0].ID, "", "") }
 
-// check waits until the folder has the files of the finished documents, and nothing else.
-func (r *filingRun) check() {
+// filedStems returns the IDs of the finished documents by the path that their files must have.
+func (r *filingRun) filedStems() map[string]doc.ID {
+	stems := map[string]doc.ID{}
+	for _, d := range r.current(doc.StateDone) {
+		stems[strings.Join(slices.Concat(d.Result.Values("patient"), d.Result.Values("number")), "/")] = d.ID
+	}
+	return stems
+}
+
+// check waits until the destinations have the files of the finished documents, and nothing else.
+func (r *filingRun) check() { r.t.Helper(); r.checkFiles(r.filedStems) }
+
+func (r *filingRun) checkFiles(wanted func() map[string]doc.ID) {
 	r.t.Helper()
 	ctx, cancel := context.WithTimeout(r.t.Context(), patience)
 	defer cancel()
-	var stems []string
+	var want, inFolder, inBucket []string
 	isExact := nodetest.Poll(ctx, func() bool {
-		stems = nil
-		hasResults := true
-		for _, d := range r.current(doc.StateDone) {
-			stem := strings.Join(slices.Concat(d.Result.Values("patient"), d.Result.Values("number")), "/")
-			var short doc.ShortResult
-			content, _ := os.ReadFile(filepath.Join(r.dir, stem+".json"))
-			hasResults = hasResults && json.Unmarshal(content, &short) == nil && short.ID == d.ID
-			stems = append(stems, stem)
+		time.Sleep(200 * time.Millisecond) // a round reads every document
+		stems := wanted()
+		want, inFolder = filesOfStems(slices.Collect(maps.Keys(stems))...), filedNames(r.dir)
+		// After an interruption, a bucket cannot tell whether a missing file was collected, and gets a notice.
+		inBucket = slices.DeleteFunc(r.server.Keys(r.bucket), func(key string) bool {
+			return strings.HasPrefix(key, ".recto/") || strings.HasPrefix(key, "recto-notices/")
+		})
+		work, _ := filepath.Glob(filepath.Join(r.dir, ".recto/work/*/*/*"))
+		if slices.Sort(inBucket); len(work) > 0 || !slices.Equal(inFolder, want) || !slices.Equal(inBucket, want) {
+			return false
 		}
-		work, _ := os.ReadDir(filepath.Join(r.dir, ".recto/work"))
-		return hasResults && len(work) == 0 && slices.Equal(filedNames(r.dir), filesOfStems(stems...))
+		for stem, id := range stems {
+			content, _ := os.ReadFile(filepath.Join(r.dir, stem+".json"))
+			if !strings.Contains(string(content), string(id)) || !strings.Contains(r.server.Read(r.bucket, stem+".json"), string(id)) {
+				return false
+			}
+		}
+		return true
 	})
-	if !isExact || len(stems) == 0 {
-		r.t.Fatalf("the folder has\n%q, want\n%q", filedNames(r.dir), filesOfStems(stems...))
+	if !isExact || len(want) == 0 {
+		r.t.Fatalf("the folder has\n%q,\nthe bucket has\n%q, want\n%q", inFolder, inBucket, want)
 	}
-	r.t.Logf("%d finished documents are filed", len(stems))
+}
+
+// checkVersions waits until the bucket has no hidden version.
+func (r *filingRun) checkVersions() {
+	r.client.until("the bucket has no hidden version", func() bool {
+		for o := range r.server.ListObjectsIter(r.t.Context(), r.bucket, minio.ListObjectsOptions{Recursive: true, WithVersions: true}) {
+			if o.Err != nil || !o.IsLatest || o.IsDeleteMarker {
+				return false
+			}
+		}
+		return true
+	})
 }

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"bytes"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -21,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 	"github.com/recto-edge/recto/node/e2e/nodetest/deadline"
 	"github.com/recto-edge/recto/node/extract/learned/induction/seriestest"
+	"github.com/recto-edge/recto/node/extract/read/envelope/envelopetest"
 )
 
 const (
@@ -111,6 +113,7 @@ func TestFiling_FolderAndBucket(t *testing.T) {
 	for path, body := range map[string]string{
 		"filing/field":   fmt.Sprintf(`{"address": %q, "types": ["referral"], "pattern": "{invoice_number}"}`, t.TempDir()),
 		"filing/type":    fmt.Sprintf(`{"address": %q, "types": ["none"]}`, t.TempDir()),
+		"filing/notices": fmt.Sprintf(`{"address": %q, "pattern": "recto-notices/{id}"}`, t.TempDir()),
 		"filing/twice":   fmt.Sprintf(`{"address": %q}`, dir+"/"),
 		"filing/watched": fmt.Sprintf(`{"address": %q}`, watched),
 		"filing/data":    fmt.Sprintf(`{"address": %q}`, p.data),
@@ -148,7 +151,7 @@ func TestFiling_FolderAndBucket(t *testing.T) {
 
 	// One document cannot be written, and the next one is.
 	must(os.WriteFile(filepath.Join(dir, "Blocked"), nil, 0o600))
-	finish(3, "Blocked")
+	blocked := finish(3, "Blocked")
 	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, nil)
 	p.awaitFilingState("dms", "not_filed")
 	p.until("the erased document is gone", func() bool { return slices.Equal(filedNames(dir), []string{"Blocked"}) })
@@ -162,6 +165,24 @@ func TestFiling_FolderAndBucket(t *testing.T) {
 	}
 	if text := fmt.Sprint(slices.Collect(maps.Values(ledger))); strings.Contains(text, "Right") || strings.Contains(text, "Wrong") {
 		t.Errorf("the bucket keeps a value of the erased document: %q", slices.Collect(maps.Keys(ledger)))
+	}
+
+	// A field of the pattern stays, and so does the folder, unless its files have moved or the change is confirmed.
+	p.ask(http.MethodPut, "/api/v1/types/referral/schema", strings.Replace(filedReferralSchema, "patient", "ward", 1), http.StatusBadRequest, nil)
+	moveTo := func(dir string) []string {
+		return []string{"connect", "filing", "add", "dms", dir, "--type", "referral", "--name", filedReferralPattern}
+	}
+	p.wantOutcome(1, "--leave-files", moveTo(t.TempDir())...)
+	p.command("", "connect", "filing", "pause", "dms")
+	must(os.Rename(dir, share))
+	dir = share
+	p.command("", moveTo(dir)...)
+	p.command("", "connect", "filing", "resume", "dms")
+	p.review(blocked, referralApproval("Moved", "R-3"))
+	awaitFolder("Moved/R-3")
+	p.command("", append(moveTo(t.TempDir()), "--leave-files")...)
+	if settings := p.command("", "connect", "filing", "ls", "--json"); strings.Contains(settings, "leave_files") {
+		t.Errorf("the confirmation is stored: %s", settings)
 	}
 }
 
@@ -180,6 +201,66 @@ func TestFiling_XMLInvoiceIsFiledAsItArrived(t *testing.T) {
 	}
 	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, nil)
 	p.until("the invoice is removed", func() bool { return len(filedNames(dir)) == 0 })
+
+	for name, encode := range map[string]func([]byte) []byte{"binary": bytes.Clone, "base64": func(b []byte) []byte { return base64.StdEncoding.AppendEncode(nil, b) }} {
+		invoice := nodetest.Invoice("R-" + name)
+		signed := encode(envelopetest.Sign(invoice, 1000))
+		id := p.deliver(name+".xml.p7m", "invoice", signed).ID
+		p.review(id, `{"approve": true}`)
+		p.until("the signed invoice is filed", func() bool { return slices.Contains(filedNames(dir), name+".json") })
+		got, _ := os.ReadFile(filepath.Join(dir, name+".xml"))
+		if _, original, _ := p.call(http.MethodGet, "/api/v1/documents/"+string(id)+"/original", nil); !bytes.Equal(got, invoice) || !bytes.Equal(original, signed) {
+			t.Errorf("%s: the filed invoice begins with %.20q, and the original with %.20q", name, got, original)
+		}
+	}
+}
+
+func TestFiling_NewerFilesAreDecidedOnThePage(t *testing.T) {
+	t.Parallel()
+	b, lost, p, dir := openTab(t, deadline.Journey), newProcess(t), newProcess(t), t.TempDir()
+	backup := filepath.Join(t.TempDir(), "backup.tar")
+	add := []string{"connect", "filing", "add", "dms", dir, "--type", "referral", "--name", filedReferralPattern, "--existing"}
+	await := func(stems ...string) {
+		t.Helper()
+		p.until(fmt.Sprint("the folder has ", stems), func() bool { return slices.Equal(filedNames(dir), filesOfStems(stems...)) })
+	}
+	lost.start()
+	p.start()
+	lost.ready()
+	lost.ask(http.MethodPut, "/api/v1/types/referral/schema", filedReferralSchema, http.StatusOK, nil)
+	lost.command("", add...)
+	older := lost.review(lost.deliver("scan.pdf", "referral", filedReferralPDF(1)).ID, referralApproval("Wrong", "R-1")).ID
+	lost.command("", "backup", backup)
+	lost.review(older, referralApproval("Right", "R-1"))
+	missing := lost.review(lost.deliver("scan.pdf", "referral", filedReferralPDF(2)).ID, referralApproval("New", "R-2")).ID
+	await("New/R-2", "Right/R-1")
+	lost.kill()
+
+	p.ready()
+	p.command("", "backup", "restore", backup)
+	p.command("", add...)
+	p.until("health lists both documents", func() bool {
+		_, health, _ := p.call(http.MethodGet, "/api/v1/health", nil)
+		return strings.Contains(string(health), string(older)) && strings.Contains(string(health), string(missing))
+	})
+	if held := strings.Join(strings.Fields(p.command("", "connect", "filing", "held", "dms")), " "); !strings.Contains(held, string(older)+" older Right/R-1.pdf") ||
+		!strings.Contains(held, string(missing)+" missing New/R-2.pdf") {
+		t.Errorf("the command prints %s", held)
+	}
+	p.ask(http.MethodPost, "/api/v1/filing/dms/decide", `{"keep": "both", "all": true}`, http.StatusBadRequest, nil)
+	p.ask(http.MethodPost, "/api/v1/filing/dms/decide", `{"keep": "recto", "documents": ["none"]}`, http.StatusNotFound, nil)
+
+	origin := "http://" + p.addr
+	b.signUp(p, origin)
+	form := func(id doc.ID, keep string) string {
+		return fmt.Sprintf(`#held-dms form:has([name=document][value="%s"]):has([name=keep][value=%s]) `, id, keep)
+	}
+	b.do("open the page", browser.Navigate(origin+"/destinations/filing"), chromedp.WaitVisible(`#held-dms`))
+	b.shot("filing-held")
+	b.do("keep the corrected files", chromedp.Click(form(older, "files")+"button"), chromedp.WaitNotPresent(form(older, "files")))
+	b.do("remove the other files", browser.Navigate(origin+"/destinations/filing"), chromedp.Click(form(missing, "recto")+"summary"), chromedp.Click(form(missing, "recto")+"button"))
+	await("Right/R-1")
+	p.awaitFilingState("dms", "")
 }
 
 func TestFiling_IsAddedOnThePageOfOutputs(t *testing.T) {

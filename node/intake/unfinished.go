@@ -6,6 +6,9 @@ import (
 	"io"
 	"regexp"
 	"strconv"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/envelope"
 )
 
 // Unfinished says why the file cannot be whole yet, or gives "". It knows where
@@ -19,6 +22,9 @@ func Unfinished(r io.ReaderAt, size int64) string {
 	has := func(s string) bool { return bytes.HasPrefix(head, []byte(s)) }
 	ok, what := true, ""
 	switch {
+	case envelope.IsSigned(head):
+		_, err := envelope.Open(r, size)
+		ok, what = doc.DetailOf(err) != doc.DetailDamaged, "the end of the signed file is missing"
 	case bytes.Contains(head, []byte("%PDF-")):
 		ok, what = wholePDF(r, size, head), "the end of the PDF is missing"
 	case has("\xff\xd8\xff"):

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/envelope"
 )
 
 const (
@@ -24,8 +25,14 @@ type spooledFile struct {
 
 func (f spooledFile) Size() int64 { return f.size }
 
+// unwrappedFile is the content of a temporary file.
+type unwrappedFile struct {
+	*io.SectionReader
+	io.Closer
+}
+
 // openContent returns the searchable PDF of r and its extension. An XML e-invoice has no pages, and the PDF of an encrypted
-// file would lack its password, so their originals are returned instead.
+// file would lack its password, so their originals are returned instead, without a signature envelope.
 func openContent(ctx context.Context, site connect.Site, r doc.Record) (connect.TempFile, string, error) {
 	pdf, refusal := site.SearchablePDF(ctx, r.ID)
 	extension, signature := pdfExtension, "%PDF-"
@@ -42,12 +49,14 @@ func openContent(ctx context.Context, site connect.Site, r doc.Record) (connect.
 	if err != nil {
 		return nil, "", err
 	}
-	head := make([]byte, 1024)
-	if n, _ := original.ReadAt(head, 0); !bytes.Contains(head[:n], []byte(signature)) {
-		_ = original.Close() // a temporary file
-		return nil, "", refusal
+	if content, err := envelope.Open(original, original.Size()); err == nil {
+		head := make([]byte, 1024)
+		if n, _ := content.ReadAt(head, 0); bytes.Contains(head[:n], []byte(signature)) {
+			return unwrappedFile{content, original}, extension, nil
+		}
 	}
-	return original, extension, nil
+	_ = original.Close() // a temporary file
+	return nil, "", refusal
 }
 
 func spoolOriginal(ctx context.Context, site connect.Site, id doc.ID) (connect.TempFile, error) {

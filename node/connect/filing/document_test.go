@@ -28,6 +28,7 @@ type memoryFile struct{ *bytes.Reader }
 func (memoryFile) Close() error { return nil }
 
 func TestMain(m *testing.M) {
+	maxListed = 4
 	syncFile = func(*os.File) error { return nil }
 	os.Exit(m.Run())
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/store/record"
 )
 
-// maxListed limits progress.Failed and progress.Held. A later scan finds the other documents.
-const maxListed = 1000
+// maxListed limits progress.Failed and progress.Held. A later scan finds the other documents. Tests lower it.
+var maxListed = 1000
 
 // progress is the state of a filing, besides its position in the document log.
 type progress struct {

@@ -42,6 +42,7 @@ func TestPattern_Name(t *testing.T) {
 		{"{date}_{supplier}_{number}", invoice("", "A", ""), "A.pdf"},
 		{"{supplier} ({number})", invoice("", "A", ""), "A.pdf"},
 		{"{supplier}/" + ByValues, bare, "unknown/scan 1.2.pdf"},
+		{ByOriginal, doc.Record{Arrival: doc.Arrival{Name: "IT01_7.xml.P7M"}}, "IT01_7.pdf"},
 		{ByValues, doc.Record{Arrival: doc.Arrival{ID: "abc"}}, "abc.pdf"},
 		{"{supplier}/{number}", invoice("", "../../etc", `..\x:y*?`), "etc/x-y.pdf"},
 		{`{supplier}\{number}`, invoice("", "A", `B\1`), "A/B-1.pdf"},

@@ -58,7 +58,7 @@ func Placeholders() string {
 
 var (
 	placeholder   = regexp.MustCompile(`\{[^{}]*\}`)
-	fileExtension = regexp.MustCompile(`\.[A-Za-z][A-Za-z0-9]{1,4}$`)
+	fileExtension = regexp.MustCompile(`\.[A-Za-z][A-Za-z0-9]{1,4}(?i:\.p7m)*$`)
 	emptyBrackets = strings.NewReplacer("()", "", "[]", "")
 )
 

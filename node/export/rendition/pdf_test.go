@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
+	"github.com/recto-edge/recto/node/extract/read/envelope/envelopetest"
 	"github.com/recto-edge/recto/node/extract/read/decode"
 	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
@@ -189,6 +190,14 @@ func TestPDFsThatStayUnchanged(t *testing.T) {
 		if !info.Unchanged || info.PDFA || !bytes.Equal(file, c.original) || (info.Note != "") != (name == "signed") {
 			t.Errorf("%s: got %+v", name, info)
 		}
+	}
+}
+
+func TestPDFLosesItsSignatureEnvelope(t *testing.T) {
+	original := buildPDF(nil, nil, typedText)
+	file, _ := write(t, rendition.PDF, input(envelopetest.Sign(original, 100)), documentOf(doc.Page{Source: doc.FromText}))
+	if !bytes.Equal(file, original) {
+		t.Errorf("the PDF begins with %q", file[:8])
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/read/decode"
 	"github.com/recto-edge/recto/node/extract/read/einvoice"
+	"github.com/recto-edge/recto/node/extract/read/envelope"
 )
 
 // maxXML is the size limit of a standalone XML file, in bytes.
@@ -31,11 +32,12 @@ type eInvoices struct {
 // damaged or of an unsupported format is an error.
 func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 	if f.Kind == decode.KindXML || f.MayBeEInvoice && in.ExpectsInvoice {
-		return parseXMLFile(in)
+		return parseXMLFile(in, f)
 	}
 	for _, a := range f.Attachments {
 		if strings.HasSuffix(strings.ToLower(a.Name), ".xml") {
-			invoice, err := einvoice.ParseFile(a.Name, a.Data, in.Encoding)
+			content, _ := envelope.Content(a.Data) // ParseFile rejects what is cut off
+			invoice, err := einvoice.ParseFile(a.Name, content, in.Encoding)
 			if err == nil {
 				out.invoices, out.attachments = append(out.invoices, invoice), append(out.attachments, invoice.Attachments...)
 				continue
@@ -56,8 +58,8 @@ func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 }
 
 // parseXMLFile parses a standalone XML file as one e-invoice or, unless it must stay whole, as a lot.
-func parseXMLFile(in Input) (out eInvoices, err error) {
-	raw, err := io.ReadAll(io.NewSectionReader(in.R, 0, min(in.Size, maxXML+1)))
+func parseXMLFile(in Input, f *decode.File) (out eInvoices, err error) {
+	raw, err := io.ReadAll(io.LimitReader(f.Content(), maxXML+1))
 	if err != nil {
 		return out, fmt.Errorf("read xml: %w", err)
 	}

@@ -119,9 +119,10 @@ type File struct {
 	// IsRecoded reports that the text on the pages may differ with another Input.Encoding.
 	IsRecoded bool
 
-	limits Limits
-	pages  pager
-	lost   time.Duration // spent on pages that failed or were slow
+	content *io.SectionReader
+	limits  Limits
+	pages   pager
+	lost    time.Duration // spent on pages that failed or were slow
 }
 
 // Attachment is a file embedded in a PDF.
@@ -171,6 +172,10 @@ func Open(ctx context.Context, in Input, limits Limits, engine PDF) (*File, erro
 }
 
 func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
+	if in, err = unwrap(in); err != nil {
+		return err
+	}
+	f.content = io.NewSectionReader(in.R, 0, in.Size)
 	f.Kind, err = sniff(in.R, in.Size)
 	if f.Kind == KindXML || doc.DetailOf(err) == doc.DetailUnsupported {
 		return f.openText(in, err)

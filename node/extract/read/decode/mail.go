@@ -149,7 +149,7 @@ func (u *unpacker) leaf(h mail.Header, kind string, body io.Reader, folder strin
 	case "message/rfc822":
 		return u.nested(b, KindMail, name, depth)
 	case "application/pkcs7-mime", "application/x-pkcs7-mime":
-		if kindOf(b[:min(len(b), 4096)]) != KindXML { // a signed e-invoice has the same media type
+		if !isSignedFile(b) {
 			return u.unpackSMIME(b, name, folder, depth, level)
 		}
 	case "application/ms-tnef", "application/vnd.ms-tnef":

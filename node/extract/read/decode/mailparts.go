@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/value"
+	"github.com/recto-edge/recto/node/extract/read/envelope"
 )
 
 // This file decides what becomes of each part of an e-mail: a document, or a warning with the reason why not.
@@ -107,6 +108,7 @@ var htmlPattern = regexp.MustCompile(`(?i)<(!doctype html|html|body|table|div|p|
 
 // addMailFile makes a document of an attached file, unpacks the file, or lists it with the reason why it is skipped.
 func (u *unpacker) addMailFile(f mailFile, depth int) error {
+	f = unwrapMailFile(f)
 	head := f.data[:min(len(f.data), 4096)]
 	kind := kindOf(head)
 	switch {
@@ -146,7 +148,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 
 // mayNeedContent reports whether addMailFile may need more than the head of a file that kindOf does not recognise.
 func mayNeedContent(name string, head []byte) bool {
-	return bytes.HasPrefix(head, []byte(compoundSignature)) || isTextFile(mailFile{name: name, data: head}, "")
+	return bytes.HasPrefix(head, []byte(compoundSignature)) || envelope.IsSigned(head) || isTextFile(mailFile{name: name, data: head}, "")
 }
 
 // isTextFile reports whether f, whose content was recognised as kind, is plain text or HTML.

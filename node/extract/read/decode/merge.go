@@ -43,7 +43,13 @@ func mergePages(sources []Source, pages []SourcePage, limits Limits, engine PDF)
 		if sources[i].Kind == KindPDF {
 			add = m.addPDF
 		}
-		err := guard("take pages of "+sources[i].Name, func() error { return add(sources[i].Input, taken[i]) })
+		err := guard("take pages of "+sources[i].Name, func() error {
+			in, err := unwrap(sources[i].Input)
+			if err != nil {
+				return err
+			}
+			return add(in, taken[i])
+		})
 		if err != nil {
 			return nil, CannotJoin(sources[i].Name, explain(context.Background(), err))
 		}

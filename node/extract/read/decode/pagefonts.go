@@ -26,6 +26,10 @@ func (f PageFonts) AreShared(a, b int) bool {
 
 // ReadPageFonts returns the fonts of the PDF in.
 func ReadPageFonts(ctx context.Context, in Input, limits Limits, engine PDF) (PageFonts, error) {
+	in, err := unwrap(in)
+	if err != nil {
+		return nil, err
+	}
 	d, _, err := openDocument(ctx, in, engine)
 	if err != nil {
 		return nil, err

@@ -85,7 +85,11 @@ func Assemble(sources []Source, pages []SourcePage, limits Limits, engine PDF, n
 			return nil, doc.Errorf(doc.Invalid, "a page belongs to none of the %d files", len(sources))
 		}
 		if source, numbers, ok := OnlySource(pages); ok {
-			return extractPages(sources[source], numbers, limits, engine)
+			in, err := unwrap(sources[source].Input)
+			if err != nil {
+				return nil, err
+			}
+			return extractPages(Source{in, sources[source].Kind}, numbers, limits, engine)
 		}
 		b, err := mergePages(sources, pages, limits, engine)
 		if err != nil {

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/read/einvoice"
+	"github.com/recto-edge/recto/node/extract/read/envelope"
 )
 
 // sniff recognises a file by its first bytes.
@@ -37,7 +37,7 @@ func sniff(r io.ReaderAt, size int64) (Kind, error) {
 // nothing: devices write such files to see whether they may, and stop when one is refused.
 func Foreign(r io.ReaderAt, size int64) error {
 	head := make([]byte, min(size, 512))
-	if n, _ := r.ReadAt(head, 0); isText(head[:n]) {
+	if n, _ := r.ReadAt(head, 0); isText(head[:n]) || envelope.IsSigned(head[:n]) {
 		return nil
 	}
 	_, err := sniff(r, size)
@@ -46,6 +46,7 @@ func Foreign(r io.ReaderAt, size int64) error {
 
 // kindOf gives the kind of a file that starts with head, or "".
 func kindOf(head []byte) Kind {
+	head, _ = envelope.Content(head)
 	starts := func(s string) bool { return bytes.HasPrefix(head, []byte(s)) }
 	switch {
 	case starts("\xff\xd8"):
@@ -68,7 +69,7 @@ func kindOf(head []byte) Kind {
 		return KindMail
 	case starts("%PDF-"):
 		return KindPDF
-	case isXML(head), einvoice.IsSignedXML(head):
+	case isXML(head):
 		return KindXML
 	case isMail(head): // one may well mention what a PDF begins with
 		return KindMail

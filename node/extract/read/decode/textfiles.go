@@ -21,7 +21,7 @@ func (f *File) openText(in Input, refusal error) error {
 	if err != nil {
 		return damaged(err)
 	}
-	raw, class := einvoice.Classify(raw)
+	class := einvoice.Classify(raw)
 	if class == einvoice.Supported && !in.AllText || class == einvoice.Unsupported && in.RefuseText {
 		f.Kind = KindXML
 		return nil

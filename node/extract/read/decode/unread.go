@@ -24,6 +24,10 @@ func scanUnread(ctx context.Context, in Input, limits Limits) (*unpacker, error)
 	limits = limits.withDefaults()
 	u := &unpacker{ctx: ctx, limits: limits, left: limits.MaxUnpacked, unread: &strings.Builder{}}
 	return u, guard("read the text of "+in.Name, func() error {
+		in, err := unwrap(in)
+		if err != nil {
+			return err
+		}
 		switch kind, _ := sniff(in.R, in.Size); kind {
 		case KindMail:
 			return u.unpackMail(in.R, in.Size, "", 1)

@@ -24,18 +24,12 @@ const (
 var invoiceName = regexp.MustCompile(`(?i)invoic|credit_?note|rechnung|gutschrift|fa[ck]tur|fattur|fatura|szamla|isdoc|teapps|` +
 	`^(nfs-?e|compnfse|dte|enviodte|hdon|standardbusinessdocument)$`)
 
-// Classify returns the class of a file by its outer elements, and the file's content without a signature envelope.
-func Classify(src []byte) (content []byte, class Class) {
+// Classify returns the class of a file by its outer elements.
+func Classify(src []byte) (class Class) {
 	const outerElements, outerDepth, headBytes = 200, 3, 64 << 10
-	if IsSignedXML(src) {
-		if content, err := removeSignatures(src); err == nil {
-			return content, Supported
-		}
-		return src, Supported
-	}
 	head := strings.TrimSpace(charset.Decode(src[:min(len(src), headBytes)], charset.Hints{Default: charset.Western}).Text)
 	if !strings.HasPrefix(head, "<") {
-		return src, Other
+		return Other
 	}
 	d := xml.NewDecoder(strings.NewReader(head))
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // the names of interest are ASCII
@@ -52,14 +46,14 @@ func Classify(src []byte) (content []byte, class Class) {
 			seen, depth = seen+1, depth+1
 			switch known := isInvoice(n) || findNationalFormat(n) != nil; {
 			case depth == 1 && (known || n.Name == "StandardBusinessDocument"):
-				return src, Supported
+				return Supported
 			case known, depth == 1 && invoiceName.MatchString(n.Space),
 				depth == 1 && invoiceName.MatchString(n.Name), depth <= outerDepth && isInvoiceElement(n.Name):
 				class = Unsupported
 			}
 		}
 	}
-	return src, class
+	return class
 }
 
 // isInvoiceElement reports whether an element with this name holds an invoice within an envelope.

@@ -25,14 +25,13 @@ const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 //
 // Errors are *doc.Error: Invalid with DetailDamaged for bytes that are not
 // well-formed XML or over the bounds, and with DetailUnsupported for XML that
-// is not an invoice or holds several (see Split). The XML may be in a CMS signature
-// envelope (.p7m); the signature is not verified.
+// is not an invoice or holds several (see Split).
 func ParseFile(name string, xml []byte, encoding charset.Hints) (_ File, err error) {
 	var root *markup.Node
 	var content charset.Decoded
 	if len(xml) > maxBytes {
 		err = markup.ErrLimits
-	} else if xml, err = removeSignatures(xml); err == nil {
+	} else {
 		content = charset.Decode(xml, encoding)
 		root, err = parseTree(content.Text, encoding.Chosen != "")
 	}

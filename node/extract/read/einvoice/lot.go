@@ -67,18 +67,16 @@ func Split(src []byte) ([]Single, error) {
 	return out, nil
 }
 
-// unwrapLot returns the XML in src, without a signature envelope and in an encoding in which markup is ASCII. It
-// returns false if src is too large or its envelope is damaged.
+// unwrapLot returns the XML in src in an encoding in which markup is ASCII. It returns false if src is too large.
 func unwrapLot(src []byte) ([]byte, bool) {
 	if len(src) > maxBytes {
 		return nil, false
 	}
-	src, err := removeSignatures(src)
 	// Other encodings are kept, so that ParseFile reads each invoice as it would read the lot.
 	if content := charset.Decode(src, charset.Hints{Default: charset.Western}); strings.HasPrefix(content.Encoding, "utf") && !content.Guessed {
 		src = []byte(content.Text)
 	}
-	return src, err == nil
+	return src, true
 }
 
 // extent is the byte range of an XML element.

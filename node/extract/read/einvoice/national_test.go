@@ -1,7 +1,6 @@
 package einvoice
 
 import (
-	"encoding/base64"
 	"slices"
 	"strings"
 	"testing"
@@ -116,42 +115,11 @@ func TestNationalLegacyEncodings(t *testing.T) {
 	}
 }
 
-// envelope wraps content in a CMS envelope without signers, as streaming tools write it: with indefinite lengths
-// and in chunks.
-func envelope(content []byte) []byte {
-	out := []byte("\x30\x80" + signedDataOID + "\xa0\x80\x30\x80\x02\x01\x01\x31\x00\x30\x80\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x07\x01\xa0\x80\x24\x80")
-	for chunk := range slices.Chunk(content, 1000) {
-		out = append(append(out, berOctetString, 0x82, byte(len(chunk)>>8), byte(len(chunk))), chunk...)
-	}
-	return append(out, make([]byte, 12)...)
-}
-
-func TestSignedInvoice(t *testing.T) {
-	signed := envelope(fixture(t, "fatturapa.xml"))
-	text := base64.StdEncoding.EncodeToString(signed)
-	for name, src := range map[string][]byte{
-		"binary": signed, "signed twice": envelope(signed), "Base64": []byte(text),
-		"PEM": []byte("-----BEGIN PKCS7-----\r\n" + text[:64] + "\r\n" + text[64:] + "\r\n-----END PKCS7-----\r\n"),
-	} {
-		if fields, _, _, err := parseBytes(src); !IsSignedXML(src) || flat(fields)["gross_total"] != "1464.00" {
-			t.Errorf("%s: recognised = %t, error = %v", name, IsSignedXML(src), err)
-		}
-	}
-	if _, _, _, err := parseBytes(signed[:len(signed)/2]); doc.DetailOf(err) != doc.DetailDamaged {
-		t.Errorf("truncated file: got %v, want a damaged file", err)
-	}
-	if IsSignedXML(envelope([]byte("%PDF-1.7"))) {
-		t.Error("a signed PDF is recognised as XML")
-	}
-}
-
 func FuzzNational(f *testing.F) {
 	for _, name := range []string{"ksef", "fatturapa", "facturae", "ebinterface", "cfdi", "nfe"} {
 		f.Add(fixture(f, name+".xml"))
 	}
-	f.Add(envelope(fixture(f, "fatturapa.xml")))
 	f.Fuzz(func(t *testing.T, src []byte) {
-		IsSignedXML(src)
 		if _, _, _, err := parseBytes(src); err != nil && doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("not a coded error: %v", err)
 		}

@@ -83,14 +83,14 @@ type statement struct {
 	Action, Resource []string
 }
 
-// documentedPolicy returns the policy that docs/install.md gives for a bucket.
-func documentedPolicy(t *testing.T, bucket string) policy {
+// documentedPolicy returns the policy that a page of the manual gives for a bucket.
+func documentedPolicy(t *testing.T, page, bucket string) policy {
 	t.Helper()
-	manual, err := os.ReadFile(filepath.Join(moduleRoot(t), "docs", "install.md"))
+	manual, err := os.ReadFile(filepath.Join(moduleRoot(t), "docs", page))
 	must(t, err)
 	text := regexp.MustCompile("(?s)```json([^`]*s3:PutObject[^`]*)```").FindSubmatch(manual)
 	if text == nil {
-		t.Fatal("docs/install.md has no bucket policy")
+		t.Fatalf("docs/%s has no bucket policy", page)
 	}
 	var p policy
 	must(t, json.Unmarshal([]byte(strings.ReplaceAll(string(text[1]), "BUCKET", bucket)), &p))
@@ -101,7 +101,13 @@ func documentedPolicy(t *testing.T, bucket string) policy {
 // for the same bucket changes the key's policy.
 func (m *Minio) DocumentedKey(t *testing.T, cfg blob.S3Config, without ...string) blob.S3Config {
 	t.Helper()
-	p := documentedPolicy(t, cfg.Bucket)
+	return m.KeyOfPage(t, "install.md", cfg, without...)
+}
+
+// KeyOfPage is DocumentedKey for the policy on the named page of the manual.
+func (m *Minio) KeyOfPage(t *testing.T, page string, cfg blob.S3Config, without ...string) blob.S3Config {
+	t.Helper()
+	p := documentedPolicy(t, page, cfg.Bucket)
 	if len(without) > 0 { // unlike AWS, MinIO infers some permissions from others unless they are denied
 		p.Statement = append(p.Statement, statement{"Deny", slices.Clone(without), []string{"arn:aws:s3:::" + cfg.Bucket, "arn:aws:s3:::" + cfg.Bucket + "/*"}})
 	}
