@@ -135,7 +135,7 @@ func awaitPurge(ctx context.Context, l ledger, id doc.ID) (*remainder, error) {
 	for {
 		v := visit{ledger: l, work: l.work(id, 0), record: doc.Record{Arrival: doc.Arrival{ID: id}}}
 		err := v.load(ctx)
-		if err == nil && (v.entry.IsPurged || v.number == 0 && len(v.summary) == 0) || ignore(err, errConflict) != nil {
+		if err == nil && (v.entry.IsPurged || v.number == 0 && v.entry.Stem == "") || ignore(err, errConflict) != nil {
 			return v.entry.Kept, err
 		}
 		if isVersioned, err := l.store.(bucket).keepsVersions(ctx); !isVersioned || err != nil {

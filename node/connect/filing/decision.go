@@ -128,8 +128,11 @@ func saveDecision(ctx context.Context, site connect.Site, name string, d Decisio
 		}
 	}
 	return decisionsOf(site.State, name).Update(ctx, func(waiting decisions, _ uint64, _ error) (decisions, error) {
-		if waiting.Adoption != p.Adoption || waiting.Choices == nil {
-			waiting = decisions{Adoption: p.Adoption, Choices: map[doc.ID]choice{}}
+		if waiting.Adoption != p.Adoption {
+			waiting = decisions{Adoption: p.Adoption}
+		}
+		if waiting.Choices == nil {
+			waiting.Choices = map[doc.ID]choice{}
 		}
 		for _, id := range d.Documents {
 			waiting.Choices[id] = chosen

@@ -12,6 +12,8 @@ const (
 	// scanSlice is how long a scan keeps the changes in the document log waiting.
 	scanSlice   = time.Second
 	purgePeriod = 24 * time.Hour
+	// lockGrace is how long after the end of a lock its versions are deleted. The server's clock may be behind.
+	lockGrace = 15 * time.Minute
 )
 
 // scan visits the next documents that the log does not name. It starts a scan for those that did not fit the lists.
@@ -156,8 +158,8 @@ func (r *runner) findRevisits(ctx context.Context) error {
 		now := time.Now()
 		isDaily := now.Sub(r.purged) > purgePeriod
 		for id, kept := range incomplete {
-			hasLockEnded := kept.Until.Before(now) && kept.Until.After(r.watched.Add(-maxRetryDelay))
-			if id.Valid() && (hasLockEnded || isDaily && kept.Until.Before(now)) {
+			due := kept.Until.Add(lockGrace)
+			if id.Valid() && due.Before(now) && (isDaily || due.After(r.watched.Add(-maxRetryDelay))) {
 				r.revisits = append(r.revisits, revisit{id: id})
 			}
 		}
