@@ -29,7 +29,7 @@ func TestFiling_ErasureReportsALockedBucket(t *testing.T) {
 		return slices.Contains(keys, "P-1/R-1.json")
 	})
 	var tombstone doc.Record
-	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id), "", http.StatusOK, &tombstone)
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(id)+"?related=keep", "", http.StatusOK, &tombstone)
 	if tombstone.Reason == nil || !strings.Contains(tombstone.Reason.Message, "filing s3") {
 		t.Fatalf("the erasure has the reason %v", tombstone.Reason)
 	}

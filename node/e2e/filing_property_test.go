@@ -160,7 +160,7 @@ func (r *filingRun) pauseLeader() {
 	succeed(r.t, leader.running.Signal(syscall.SIGCONT))
 	r.awaitLeader()
 	r.check()
-	r.send(http.MethodDelete, id, "", "")
+	r.eraseDocument(id)
 	r.add()
 	r.check()
 }
@@ -296,7 +296,13 @@ func (r *filingRun) join() {
 	}
 }
 
-func (r *filingRun) erase() { r.send(http.MethodDelete, r.pick(1, doc.StateDone)[0].ID, "", "") }
+func (r *filingRun) erase() { r.eraseDocument(r.pick(1, doc.StateDone)[0].ID) }
+
+// eraseDocument erases only the document id. The first request is refused if other documents contain its pages.
+func (r *filingRun) eraseDocument(id doc.ID) {
+	r.send(http.MethodDelete, id, "", "")
+	r.send(http.MethodDelete, id, "?related=keep", "")
+}
 
 // filedStems returns the IDs of the finished documents by the path that their files must have.
 func (r *filingRun) filedStems() map[string]doc.ID {
