@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
-	"github.com/recto-edge/recto/node/extract/read/envelope/envelopetest"
 	"github.com/recto-edge/recto/node/extract/read/decode"
+	"github.com/recto-edge/recto/node/extract/read/envelope/envelopetest"
 	pdf "github.com/recto-edge/recto/node/extract/read/pdffile"
 )
 
