@@ -105,6 +105,7 @@ func (n *Node) connectorServices() connect.Site {
 		Pages: &n.connectionPages, Payments: n.payments(),
 		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.LeaderContext, How: func() []doc.Connection { return n.connections.All() },
 		ScopeSources: n.userServices().SourceOptions, CheckUpgraded: n.members.CheckRules,
+		Selectors: n.selectors(), CheckRemoval: n.checkConnectionRemoval,
 		Records: n.record, Histories: n.record, Cluster: peerAdapter{n}, KnownType: n.types.IsEnabled, Local: func(name string) connect.LocalStore { return n.db.Namespace(name) },
 		Ready: func() bool { return n.parts.ok(partIndex) && n.parts.ok(partLog) }, URL: func() string { return n.server.URL() },
 		Original: func(ctx context.Context, id doc.ID) (io.ReadCloser, error) {

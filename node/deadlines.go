@@ -12,7 +12,7 @@ import (
 
 // deadlines returns the settings of the review deadlines.
 func (n *Node) deadlines() deadline.Settings {
-	return deadline.Settings{State: n.members.State(), Types: n.types.List}
+	return deadline.Settings{State: n.members.State(), Types: n.types.List, Selectors: n.selectors()}
 }
 
 // deadlinePolicy returns the current deadlines. Documents stay readable, without due times, if those cannot be loaded.

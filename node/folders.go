@@ -21,6 +21,9 @@ const partFolder = "folder "
 func (n *Node) startFolders(context.Context) error {
 	watchers := background.New()
 	n.onStop("folders", func(context.Context) error { watchers.Stop(); return nil })
+	watchers.Retry(n.publishFolders, func(err error) {
+		n.log.Debug("cannot publish the configured folders; retrying in a second", "error", err)
+	})
 	for _, f := range n.cfg.Folder {
 		part := partFolder + f.Path
 		n.parts.set(part, partStarting, "")

@@ -67,6 +67,8 @@ func (b Build) String() string {
 
 // Node is one running member.
 type Node struct {
+	sourceCounts sync.Map // of sourceCount, by source
+
 	cfg   config.Config
 	build Build
 	log   *slog.Logger

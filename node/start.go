@@ -121,7 +121,7 @@ func (n *Node) startControl(ctx context.Context) error {
 	n.metrics.RegisterVersion(n.cfg.Address().DisplayName(), n.build.Version, n.build.Commit)
 	n.types = doctypes.New(m.State())
 	n.types.MayDisable, n.types.MayChange = n.checkMayDisable, n.checkTypeChange
-	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved}, m.State())
+	n.auth = auth.New(auth.Config{NeedsPlainKey: m.NeedsPlainSettings, ProviderSaved: n.providerSaved, SourceNames: n.sourceNames}, m.State())
 	n.types.MayHaveRules, n.types.MayIdentify = m.CheckRules, m.CheckIdentifyingFields
 	n.parts.set(partControl, partOK, "")
 	return nil

@@ -62,7 +62,7 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()), Mislisted: n.countMislisted(),
 		Retiring: n.retiringModels(), LayoutSuspects: n.countLayoutSuspects(), BackupEncryption: backups.ListEncryption(n.secrets),
 		Overdue: overdue, Backup: n.backupFacts(), MisplacedBackups: backups.ListMisplaced(n.connectorServices()),
-		Removed: n.members.Control().Status().Removed != "", BrokenRules: n.brokenRules(ctx),
+		Removed: n.members.Control().Status().Removed != "", BrokenRules: n.brokenRules(ctx), DeadRules: n.findDeadRules(ctx),
 	}, nil
 }
 

@@ -27,7 +27,7 @@ func (n *Node) startLLM(context.Context) error {
 		Gate: egress.Config{
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: migrate.SettingsView(n.members.State()), Store: store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.LeaderContext, Logger: n.log.With("component", "egress"),
-			Usage: n.db.Index(), NeedsPlainProxy: n.members.NeedsPlainSettings,
+			Selectors: n.selectors(), Usage: n.db.Index(), NeedsPlainProxy: n.members.NeedsPlainSettings,
 			Gone: func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
 			Report: func(text string, healthy bool) {
 				switch {
@@ -47,7 +47,7 @@ func (n *Node) startLLM(context.Context) error {
 		},
 		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Cluster: llmCluster{n.members, n.id.Node},
 		TypeHistory: n.types.Changes, MasterData: n.masterData, Logger: n.log.With("component", "asking"),
-		MaxCells: maxResultCells, PublishProgress: n.record.PublishProgress,
+		MaxCells: maxResultCells, Sources: n.documentSources, PublishProgress: n.record.PublishProgress,
 	})
 	n.members.Handle("POST "+service.PathPermits, membership.Answering(n.gate.GrantPermits))
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })

@@ -16,7 +16,6 @@ import (
 	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/api/workers"
 	"github.com/recto-edge/recto/node/auth/passkey"
-	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
@@ -60,7 +59,10 @@ func (n *Node) typeEditor() doctypesapi.Editor {
 
 // userServices returns the services behind the pages for users, API keys and access scopes.
 func (n *Node) userServices() users.Site {
-	return users.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}
+	return users.Site{
+		Auth: n.auth, Types: n.types.List, Sources: n.inputSources, FindRule: n.findRuleForSource,
+		Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()},
+	}
 }
 
 // checklist returns the first-run checklist, or nil while its facts cannot be read.

@@ -94,7 +94,8 @@ func (n *Node) RecordsDecoded() uint64 { return n.db.RecordsDecoded() }
 
 // purgeDerived deletes the export files, LLM requests, LLM responses and stored words of an erased document.
 func (n *Node) purgeDerived(ctx context.Context, id doc.ID) error {
-	return errors.Join(n.batches.Purge(ctx, id), egress.DeleteBodies(ctx, n.store, id), n.learner.DeleteWords(ctx, id))
+	return errors.Join(n.batches.Purge(ctx, id), egress.DeleteBodies(ctx, n.store, id), n.learner.DeleteWords(ctx, id),
+		record.DeleteSources(ctx, n.store, id))
 }
 
 // auditErasureCompleted records that the bucket no longer retains anything of an erased document.

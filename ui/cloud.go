@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // PageCloud is the name of the LLM settings page.
 const PageCloud = "cloud"
@@ -8,6 +11,10 @@ const PageCloud = "cloud"
 // LLMSettings is the data of the LLM settings page: providers, rules, spending limits, evaluations and recent requests.
 type LLMSettings struct {
 	Frame
+	// Channels and Sources are what a rule can name as its source.
+	Channels []string
+	Sources  []Option
+
 	// a user has stopped all LLM requests
 	Stopped      bool
 	StoppedBy    string
@@ -67,6 +74,9 @@ type LLMSetup struct {
 	DefaultTimeout                    int
 	Confirms                          bool
 	Error                             string
+	Name                              string // in routes and rules; empty: derived
+	// IsNameTaken offers Replace, with which the user agrees to replace the model of that name.
+	IsNameTaken, Replace bool
 }
 
 // LLMSetupResult describes a model that has just been set up.
@@ -184,7 +194,14 @@ type EvaluationField struct {
 
 // LLMSelector describes what a rule or limit applies to: the titles of a document type and a field, an intake
 // channel and a model. An empty part matches everything.
-type LLMSelector struct{ Type, Field, Source, Model string }
+type LLMSelector struct {
+	Type, Field, Source, Model string
+	IsDead                     bool              // the rule names something that does not exist
+	Removal                    map[string]string // the values of the form that removes the rule; nil if there is no such form
+}
+
+// IsSender reports whether the source is a single sender, such as bucket:scans, and not a channel.
+func (s LLMSelector) IsSender() bool { return strings.Contains(s.Source, ":") }
 
 // EgressRule is a rule for what data may be sent to an LLM.
 type EgressRule struct {

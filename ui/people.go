@@ -29,6 +29,7 @@ type UserList struct {
 	MFAPolicySaved bool
 
 	NewDisplayName string // as previously entered
+	NewScope       ScopeChoices
 
 	Policy []PolicyField // limits for sessions and passwords
 }
@@ -41,6 +42,7 @@ type PolicyField struct {
 
 // UserRow is a user in the list on the People page.
 type UserRow struct {
+	Rule       string // a rule of the language models that names the user
 	Name, Role string
 	Roles      []Option
 	Invited    bool   // has not chosen a password yet
@@ -60,14 +62,16 @@ type UserRow struct {
 // that it may access.
 type ScopeForm struct {
 	Frame
-	Name    string
-	Action  string // form action URL
-	Back    string // URL of the parent list
-	Error   string
-	All     bool // unrestricted access
-	Types   []Option
-	Sources []Option
+	Name   string
+	Action string // form action URL
+	Back   string // URL of the parent list
+	Error  string
+	All    bool // unrestricted access
+	ScopeChoices
 }
+
+// ScopeChoices holds the checkboxes of an access scope.
+type ScopeChoices struct{ Types, Sources []Option }
 
 // PasswordLink is a one-time link with which a user sets a password.
 type PasswordLink struct {
@@ -86,6 +90,7 @@ type Keys struct {
 	New     *Secret // just created; shown only once
 	// NewestKey lets the server recognise the form for a new key if it is submitted twice.
 	NewestKey string
+	NewScope  ScopeChoices
 
 	StationExtract bool        // devices may extract files with a schema
 	MaxDays        PolicyField // maximum lifetime of a key
@@ -101,7 +106,10 @@ type Key struct {
 	Admin              bool      // always has access to all documents
 	Old                bool      // expired
 	Soon               bool      // expires within two weeks
-	Suspended          bool      // belongs to a suspended user
+	Suspended          bool      // its owner has none of its rights now
+	LimitedTo          string    // the role that its owner's rights leave it, if that differs from Role
+	HasOwner           bool
+	Rule               string // a rule of the language models that names the key
 }
 
 // Secret is a newly created API key, shown with ready-made usage examples.

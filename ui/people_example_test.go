@@ -11,7 +11,7 @@ func examplePeople(frame Frame) UserList {
 }
 
 func exampleSees(frame Frame) ScopeForm {
-	return ScopeForm{Frame: frame, Name: "carla", Action: "/people/carla/sees", Back: "/people", Error: "no", Types: []Option{{Value: "contract", Text: "Contract", Selected: true}}, Sources: []Option{{Value: "key:k7", Text: "Copier"}}}
+	return ScopeForm{Frame: frame, Name: "carla", Action: "/people/carla/sees", Back: "/people", Error: "no", ScopeChoices: ScopeChoices{Types: []Option{{Value: "contract", Text: "Contract", Selected: true}}, Sources: []Option{{Value: "key:k7", Text: "Copier"}}}}
 }
 
 func exampleKeys(frame Frame) Keys {

@@ -39,6 +39,7 @@ var exampleArguments = map[string]string{
 	"suppliers import": "in/type.json --yes", "export batches preview": "--format csv", "export batches create": "--format csv",
 	"connect postgres set": "dsn", "users role": "1 reader", "connect webhook set": "1 --withdrawals",
 	"export templates add": "in/type.json",
+	"keys add":             "1 --role reader",
 	"llm setup":            "--send unredacted", "llm models confirms": "1 on",
 	"tools bundle new-key": "new", "tools bundle create": "in bundle.tar --key key", "tools bundle verify": "signed.tar --key key.pub",
 }

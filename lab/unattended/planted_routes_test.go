@@ -47,6 +47,7 @@ func (s *plantedSite) addLimitedUser() *caller {
 	must(s.t, err)
 	c := &caller{name: "carla", isUser: true, node: s.anyNode(), client: http.Client{Jar: jar, CheckRedirect: keepRedirect}}
 	must(s.t, c.node.call(http.MethodPost, "/users", []byte(`{"role":"operator",`+credentials+`}`), nil))
+	must(s.t, c.node.call(http.MethodPost, "/users", []byte(`{"role":"reviewer","name":"another-office"}`), nil))
 	must(s.t, c.node.run("", "users", "scope", c.name, "--sources", "user:another-office"))
 	s.signIn(c)
 	return c

@@ -32,7 +32,7 @@ func (c *call) authenticate() error {
 	case device:
 		c.who, err = c.s.auth.CheckStation(c.ctx, name, password, c.from)
 	case header != "":
-		secret, ok := strings.CutPrefix(header, "Bearer ")
+		secret, ok := auth.CutScheme(header, "Bearer")
 		if !ok {
 			err = &doc.Error{Code: doc.Unauthorized, Message: "send an API key as \"Authorization: Bearer rk_…\""}
 			break
@@ -55,7 +55,7 @@ func (c *call) authenticate() error {
 // basic reads the user name and password that devices send with a file, as curl -u does. Only PUT of a file takes
 // them: browsers remember such a sign-in, and would send it from pages of others, too.
 func (c *call) basic(header string) (name, password string, ok bool) {
-	encoded, ok := strings.CutPrefix(header, "Basic ")
+	encoded, ok := auth.CutScheme(header, "Basic")
 	raw, err := base64.StdEncoding.DecodeString(encoded)
 	if !ok || err != nil || c.Method() != fiber.MethodPut || c.route.perm != auth.Submit {
 		return "", "", false

@@ -33,8 +33,12 @@ func (r *Request) DeviceType() string {
 	return r.c.s.auth.StationType(r.c.who.ID)
 }
 
-// ValidateScope returns an error if the access scope names a document type that does not exist.
-func (r *Request) ValidateScope(scope accessscope.Scope) error { return r.c.known(scope) }
+// ValidateScope returns Invalid if scope adds a type or source to stored that does not exist.
+func (r *Request) ValidateScope(scope, stored accessscope.Scope) error {
+	known := r.c.s.ports.Selectors
+	known.Types = r.c.s.ports.Types.List
+	return known.CheckScope(r.c.ctx, scope, stored)
+}
 
 // SignOut makes the browser discard its session.
 func (r *Request) SignOut() { r.c.signOut() }

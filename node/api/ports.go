@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/ui"
 )
@@ -225,6 +226,9 @@ type Ports struct {
 	Connections func() []doc.Connection                     // all, as this member knows them; it does not block; may be nil
 	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                                     // of the packages below this one
+
+	// Selectors provides the sources that an access scope may name.
+	Selectors selector.Catalogue
 
 	// Dashboard returns the figures of the overview page, given the caller's document counts. It may be nil.
 	Dashboard func(r *Request, counts doc.Overview) (*ui.Dashboard, error)

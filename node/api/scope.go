@@ -89,17 +89,6 @@ func (c *call) checkScope() error {
 // limited reports whether some documents may be outside the caller's scope.
 func (c *call) limited() bool { return accessscope.FromContext(c.ctx).IsRestricted() }
 
-// known returns an Invalid error if the access scope s lists a document type that does not exist. A user
-// restricted to such a type would see no documents.
-func (c *call) known(s accessscope.Scope) error {
-	for _, name := range s.Types {
-		if _, err := c.s.ports.Types.Get(c.ctx, name); err != nil {
-			return &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: err.Error()}
-		}
-	}
-	return nil
-}
-
 // relative returns a UI link to a related document, such as a parent or a duplicate. It returns nil if id is empty
 // or the caller may not see the document. If the lookup fails for another reason, the link shows the ID instead of
 // the name.

@@ -46,11 +46,16 @@ type Config struct {
 	NeedsPlainKey func() bool
 	// ProviderSaved returns when the settings of an identity provider, such as ldap:house, were last saved. It may be nil.
 	ProviderSaved func(from string) time.Time
+	// SourceNames returns the present name of a source, followed by its earlier names. It may be nil.
+	SourceNames func(source string) []string
 }
 
 func (c Config) withDefaults() Config {
 	if c.ProviderSaved == nil {
 		c.ProviderSaved = func(string) time.Time { return time.Time{} }
+	}
+	if c.SourceNames == nil {
+		c.SourceNames = func(source string) []string { return []string{source} }
 	}
 	if c.SetupTTL <= 0 {
 		c.SetupTTL = 24 * time.Hour
@@ -82,6 +87,8 @@ type Auth struct {
 	outside  []ExternalAuthenticator // set before anybody signs in
 	sealed   setting.Store           // of second factors and the session key; nil: nobody has a second factor
 
+	startedAt time.Time
+
 	admins sync.Mutex // held while an admin is demoted or removed, so that one is left
 
 	guessing sync.Mutex // held while a station's password is checked
@@ -96,11 +103,12 @@ type Auth struct {
 func New(cfg Config, store setting.Store) *Auth {
 	cfg = cfg.withDefaults()
 	return &Auth{
-		cfg:      cfg,
-		store:    store,
-		hasher:   newHasher(cfg.Cost, cfg.Hashes, cfg.Rand),
-		throttle: newThrottle(cfg.Clock),
-		uses:     map[string]time.Time{},
+		cfg:       cfg,
+		store:     store,
+		startedAt: cfg.Clock(),
+		hasher:    newHasher(cfg.Cost, cfg.Hashes, cfg.Rand),
+		throttle:  newThrottle(cfg.Clock),
+		uses:      map[string]time.Time{},
 	}
 }
 

@@ -112,6 +112,11 @@ func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account,
 	}
 	for {
 		acc, version, err := a.account(name)
+		if acc.From != "" || doc.CodeOf(err) == doc.NotFound { // first, so that the user's keys never work without the scope
+			if err := a.saveScope(ctx, userSourcePrefix+name, storedScope{ext.Sees, a.cfg.ProviderSaved(ext.From)}); err != nil {
+				return account{}, err
+			}
+		}
 		switch {
 		case doc.CodeOf(err) == doc.NotFound:
 			_, err = a.insert(ctx, User{Name: name, Role: ext.Role, From: ext.From}, "")
@@ -120,7 +125,8 @@ func (a *Auth) provisionAccount(ctx context.Context, ext ExternalUser) (account,
 		case acc.From == "": // a local user was created concurrently
 			return account{}, doc.Errorf(doc.Conflict, "a local user %q already exists: an admin must remove that user first", name)
 		case acc.Role == ext.Role && acc.From == ext.From:
-			return acc, a.saveScope(ctx, string(ByPassword)+":"+name, storedScope{ext.Sees, a.cfg.ProviderSaved(ext.From)})
+			a.confirmAtSignIn(ctx, name)
+			return acc, nil
 		default:
 			acc.Role, acc.From, acc.ChangedAt = ext.Role, ext.From, a.cfg.Clock().UTC()
 			acc.Epoch++

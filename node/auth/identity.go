@@ -168,7 +168,12 @@ func (a *Auth) Reconfirm(ctx context.Context, u User, ext ExternalUser) (bool, e
 	if errors.Is(err, errNameTaken) {
 		return false, nil
 	}
-	return u.HasSameAccess(ext), err
+	ext.Sees = a.withPresentNames(ext.Sees) // as in u
+	isSame := u.HasSameAccess(ext)
+	if isSame && err == nil {
+		err = a.confirmUser(ctx, name)
+	}
+	return isSame, err
 }
 
 // AccountOf returns the account (a user or an API key) that an entry of the cluster's shared key-value state

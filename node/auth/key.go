@@ -29,7 +29,12 @@ type Key struct {
 	// Sees is which documents its holder sees; nil: all.
 	Sees *accessscope.Scope `json:"sees,omitempty"`
 
-	// Owner and Suspended are derived, not stored: see applyKeyRules.
+	// Service means that the key belongs to a device or a service, and has no owner.
+	Service bool `json:"service,omitempty"`
+
+	// Owner, LimitedTo and Suspended are derived, not stored: see applyOwner. LimitedTo is the role that the key acts in,
+	// if the owner lacks rights of Role. Suspended means that the owner has none of them now.
+	LimitedTo Role   `json:"limited_to,omitempty"`
 	Owner     string `json:"owner,omitempty"`
 	Suspended bool   `json:"suspended,omitempty"`
 }
@@ -56,8 +61,20 @@ func checkKeyName(name string) error {
 }
 
 // CreateKey makes an API key and gives its only copy as secret: rk_<id>_<secret>.
-// A zero expires means as late as the security policy allows. Errors: Invalid.
+// A zero expires means as late as the security policy allows. The key of a device has no owner. Errors: Invalid.
 func (a *Auth) CreateKey(ctx context.Context, by, name string, role Role, expires time.Time) (key Key, secret string, err error) {
+	return a.createKey(ctx, by, name, role, expires, role == Station)
+}
+
+// CreateServiceKey is like CreateKey, but the key has no owner. Errors: Invalid, Forbidden.
+func (a *Auth) CreateServiceKey(ctx context.Context, by, name string, role Role, expires time.Time) (key Key, secret string, err error) {
+	if expires, err = a.checkServiceKey(by, role, expires); err != nil {
+		return Key{}, "", err
+	}
+	return a.createKey(ctx, by, name, role, expires, true)
+}
+
+func (a *Auth) createKey(ctx context.Context, by, name string, role Role, expires time.Time, isService bool) (Key, string, error) {
 	name = strings.TrimSpace(name)
 	now := a.cfg.Clock().UTC()
 	if err := checkKeyName(name); err != nil {
@@ -65,6 +82,9 @@ func (a *Auth) CreateKey(ctx context.Context, by, name string, role Role, expire
 	}
 	if !expires.IsZero() && !expires.After(now) {
 		return Key{}, "", doc.Errorf(doc.Invalid, "the key's expiry date is in the past")
+	}
+	if role == "" {
+		return Key{}, "", doc.Errorf(doc.Invalid, "the key has no role: choose one, such as integration for a program that uploads and reads documents")
 	}
 	if err := role.Validate(); err != nil {
 		return Key{}, "", err
@@ -75,7 +95,7 @@ func (a *Auth) CreateKey(ctx context.Context, by, name string, role Role, expire
 	}
 	id, part := keyEncoding.EncodeToString(raw[:8]), keyEncoding.EncodeToString(raw[8:])
 	stored := storedKey{
-		Key:  Key{ID: id, Name: name, Role: role, CreatedAt: now, CreatedBy: by},
+		Key:  Key{ID: id, Name: name, Role: role, CreatedAt: now, CreatedBy: by, Service: isService},
 		Hash: digest(part),
 	}
 	if !expires.IsZero() {
@@ -93,6 +113,16 @@ func digest(s string) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// CutScheme returns the credentials in an Authorization header, and reports whether the header has the given scheme. The
+// case of a scheme does not matter (RFC 9110, section 11.1).
+func CutScheme(header, scheme string) (credentials string, ok bool) {
+	given, credentials, _ := strings.Cut(header, " ")
+	if !strings.EqualFold(given, scheme) {
+		return "", false
+	}
+	return strings.TrimLeft(credentials, " "), true
+}
+
 // CheckKey gives the principal behind an API key, or Unauthorized.
 func (a *Auth) CheckKey(secret string) (Principal, error) {
 	rest, ok := strings.CutPrefix(secret, keyPrefix)
@@ -108,11 +138,10 @@ func (a *Auth) CheckKey(secret string) (Principal, error) {
 	if !found || subtle.ConstantTimeCompare([]byte(digest(part)), []byte(key.Hash)) != 1 {
 		return Principal{}, errKey
 	}
-	if !a.isKeyUsable(key.Key) {
+	p, ok := a.useKey(key.Key)
+	if !ok {
 		return Principal{}, errKey
 	}
-	p := Principal{Kind: ByKey, Name: key.Name, ID: key.ID, Role: key.Role}
-	a.recordUse(p.String())
 	return p, nil
 }
 

@@ -39,7 +39,7 @@ func (a *Auth) FlushLastUsed(ctx context.Context) error {
 			return err
 		}
 	}
-	return nil
+	return a.startConfirmations(ctx)
 }
 
 // lastUse returns the time at which a user or API key was last active, or nil if that is unknown. id identifies

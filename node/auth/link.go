@@ -31,18 +31,7 @@ var errLink = &doc.Error{
 // AddUser adds a user without a password. The user cannot sign in until they have chosen a password through an
 // invitation link, which NewLink creates. Errors: Invalid, Conflict when the name is taken.
 func (a *Auth) AddUser(ctx context.Context, name string, role Role) (User, error) {
-	name = cleanName(name)
-	if err := checkName(name); err != nil {
-		return User{}, err
-	}
-	if err := role.Validate(); err != nil {
-		return User{}, err
-	}
-	random, err := a.random(saltBytes + hashBytes) // a random hash that matches no password
-	if err != nil {
-		return User{}, err
-	}
-	return a.add(ctx, User{Name: name, Role: role, Invited: true}, a.hasher.encode(random[:saltBytes], random[saltBytes:]))
+	return a.AddLocalUser(ctx, LocalUser{Name: name, Role: role})
 }
 
 // NewLink creates the link with which a user chooses a password, and invalidates any earlier link. An existing

@@ -24,7 +24,7 @@ func (a *Auth) bindUserNames(s storedScope) (accessscope.Scope, error) {
 	bound := accessscope.Scope{Types: s.Types}
 	for _, source := range s.Sources {
 		if !isUserSource(source) {
-			bound.Sources = append(bound.Sources, source)
+			bound.Sources = append(bound.Sources, a.cfg.SourceNames(source)...)
 			continue
 		}
 		starts, _, err := a.listNameStarts(strings.TrimPrefix(source, userSourcePrefix))

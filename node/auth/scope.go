@@ -18,7 +18,8 @@ import (
 const KindSight = "sight"
 
 // AccessScope returns the set of documents that p may see. Admins see all documents, since they could grant
-// themselves access. A restricted principal sees its own uploads in addition to its configured scope.
+// themselves access. A restricted principal sees its own uploads in addition to its configured scope. A key sees no more
+// than its owner.
 func (a *Auth) AccessScope(p Principal) accessscope.Scope {
 	if p.Kind == Anonymous {
 		return accessscope.Nobody
@@ -26,6 +27,14 @@ func (a *Auth) AccessScope(p Principal) accessscope.Scope {
 	if p.Role == Admin {
 		return accessscope.Scope{}
 	}
+	if p.Kind == ByKey {
+		return a.limitToOwner(a.ownScope(p), p.ID)
+	}
+	return a.ownScope(p)
+}
+
+// ownScope returns the scope that is stored for p, with p's own uploads.
+func (a *Auth) ownScope(p Principal) accessscope.Scope {
 	own := string(p.Kind) + ":" + p.ID
 	s, err := a.loadScope(own)
 	if err != nil {
@@ -64,9 +73,45 @@ func (a *Auth) loadScope(principal string) (s storedScope, err error) {
 // unrestricted.
 func (a *Auth) scopeForListing(kind Kind, id string) *accessscope.Scope {
 	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.IsRestricted() {
-		return &s.Scope
+		return new(a.withPresentNames(s.Scope))
 	}
 	return nil
+}
+
+// withPresentNames returns s with the present path of each folder.
+func (a *Auth) withPresentNames(s accessscope.Scope) accessscope.Scope {
+	var sources []string
+	for _, source := range s.Sources {
+		sources = append(sources, a.cfg.SourceNames(source)[0])
+	}
+	slices.Sort(sources)
+	return accessscope.Scope{Types: s.Types, Sources: slices.Compact(sources)}
+}
+
+// StoredScopes returns the access scopes of the local users and the keys, by principal such as user:anna.
+func (a *Auth) StoredScopes() map[string]accessscope.Scope {
+	all := map[string]accessscope.Scope{}
+	for principal := range a.store.List(KindSight) {
+		if name, isUser := strings.CutPrefix(principal, userSourcePrefix); isUser {
+			if acc, _, err := a.account(name); err != nil || acc.From != "" {
+				continue
+			}
+		}
+		if s, err := a.loadScope(principal); err == nil {
+			all[principal] = s.Scope
+		}
+	}
+	return all
+}
+
+// Sources returns all users and API keys as the senders of documents, such as user:anna and key:4k2m.
+func (a *Auth) Sources() (sources []string) {
+	for kind, prefix := range map[string]Kind{KindKey: ByKey, KindUser: ByPassword, KindOwner: ByPassword} {
+		for id := range a.store.List(kind) {
+			sources = append(sources, string(prefix)+":"+id)
+		}
+	}
+	return sources
 }
 
 // SetUserScope sets which documents a user may see; the zero value allows all. Errors: NotFound, Invalid, Conflict
@@ -95,13 +140,19 @@ func (a *Auth) SetKeyScope(ctx context.Context, id string, s accessscope.Scope) 
 // principal identifies the user or key, such as "user:anna", and role is its role. Restricting an admin is an
 // error.
 func (a *Auth) setScope(ctx context.Context, principal string, role Role, s accessscope.Scope) error {
-	if s = s.Clean(); s.IsRestricted() && role == Admin {
-		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
-	}
-	if err := validateScope(s); err != nil {
+	s = s.Clean()
+	if err := validateScopeOf(role, s); err != nil {
 		return err
 	}
 	return a.saveScope(ctx, principal, storedScope{s, a.cfg.Clock().UTC()})
+}
+
+// validateScopeOf returns Invalid if s is malformed, or restricts an admin.
+func validateScopeOf(role Role, s accessscope.Scope) error {
+	if s.IsRestricted() && role == Admin {
+		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
+	}
+	return validateScope(s)
 }
 
 // saveScope stores the access scope of a principal if it has changed, and deletes the entry if s is unrestricted.
@@ -176,6 +227,16 @@ func (g Groups) parseScopes() (map[string]accessscope.Scope, error) {
 	return out, nil
 }
 
+// Named returns all types and sources that the scopes of the groups name.
+func (g Groups) Named() accessscope.Scope {
+	var named accessscope.Scope
+	all, _ := g.parseScopes() // Check refuses a setting that cannot be parsed
+	for _, s := range all {
+		named.Types, named.Sources = append(named.Types, s.Types...), append(named.Sources, s.Sources...)
+	}
+	return named.Clean()
+}
+
 // AccessScope returns which documents a user may see, given the groups that the user belongs to. The result is the
 // union of the scopes configured for those groups. If none of them has a scope, the scope configured for the
 // wildcard group "*" applies. If that is missing too, the user sees no documents, unless no group is limited.
@@ -218,7 +279,7 @@ func (u User) HasSameAccess(ext ExternalUser) bool {
 // deleteUserData deletes what is stored beside the account of a removed user.
 func (a *Auth) deleteUserData(ctx context.Context, name string) error {
 	errs := []error{a.deleteSuspension(ctx, name), a.deleteIfExists(ctx, KindSight, string(ByPassword)+":"+name)}
-	for _, kind := range []string{KindPasskey, KindView, KindOwner, KindSessions} {
+	for _, kind := range []string{KindPasskey, KindView, KindOwner, KindSessions, KindConfirmation} {
 		errs = append(errs, a.deleteIfExists(ctx, kind, name))
 	}
 	return errors.Join(errs...)

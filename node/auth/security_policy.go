@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -81,20 +82,23 @@ func (l PolicyLimit) RangeError() error {
 // CreatedByNode is the creator of the key with which commands on a node's own machine reach the node.
 const CreatedByNode = "node"
 
-// applyKeyRules returns key with the expiry that the policy leaves it, and marks the key of a suspended user.
+// applyKeyRules returns key with the expiry that the policy leaves it, and the rights that its owner leaves it.
 func (a *Auth) applyKeyRules(key Key) Key {
 	if days := a.SecurityPolicy().MaxKeyDays; days > 0 && key.CreatedBy != CreatedByNode {
 		if latest := key.CreatedAt.AddDate(0, 0, days); key.ExpiresAt == nil || key.ExpiresAt.After(latest) {
 			key.ExpiresAt = &latest
 		}
 	}
-	key.Owner = a.findKeyOwner(key)
-	key.Suspended = a.isSuspended(key.Owner)
-	return key
+	return a.applyOwner(key)
 }
 
-// isKeyUsable reports whether a stored key is neither expired nor suspended.
-func (a *Auth) isKeyUsable(key Key) bool {
+// useKey returns the principal of a stored key and records the use. It reports false if the key is expired or suspended.
+func (a *Auth) useKey(key Key) (Principal, bool) {
 	key = a.applyKeyRules(key)
-	return !key.Suspended && (key.ExpiresAt == nil || key.ExpiresAt.After(a.cfg.Clock()))
+	if key.Suspended || key.ExpiresAt != nil && !key.ExpiresAt.After(a.cfg.Clock()) {
+		return Principal{}, false
+	}
+	p := Principal{Kind: ByKey, Name: key.Name, ID: key.ID, Role: cmp.Or(key.LimitedTo, key.Role)}
+	a.recordUse(p.String())
+	return p, true
 }

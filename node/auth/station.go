@@ -269,12 +269,12 @@ func (a *Auth) stationPrincipal(s StationLogin) (Principal, error) {
 	if err != nil {
 		return Principal{}, err
 	}
-	if !found || !a.isKeyUsable(key.Key) {
-		return Principal{}, errSignIn
+	if found {
+		if p, ok := a.useKey(key.Key); ok {
+			return p, nil
+		}
 	}
-	p := Principal{Kind: ByKey, Name: key.Name, ID: key.ID, Role: key.Role}
-	a.recordUse(p.String())
-	return p, nil
+	return Principal{}, errSignIn
 }
 
 // StationView describes a scanner or copier in listings, without its secrets.

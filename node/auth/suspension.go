@@ -25,7 +25,7 @@ func (a *Auth) isSuspended(name string) bool {
 
 func (u User) isActiveLocalAdmin() bool { return u.Role == Admin && u.From == "" && !u.Suspended }
 
-// SuspendUser blocks a user's sign-in, sessions and API keys. Errors: NotFound, Conflict for the last admin.
+// SuspendUser blocks a user's sign-in, sessions and the API keys that the user owns. Errors: NotFound, Conflict for the last admin.
 func (a *Auth) SuspendUser(ctx context.Context, name string) error {
 	a.admins.Lock()
 	defer a.admins.Unlock()
@@ -38,6 +38,9 @@ func (a *Auth) SuspendUser(ctx context.Context, name string) error {
 		return err
 	}
 	if err := a.checkAnotherAdmin(acc.User); err != nil {
+		return err
+	}
+	if err := a.releaseDeviceKeys(ctx, name); err != nil {
 		return err
 	}
 	if err := a.save(ctx, KindSuspension, name, a.cfg.Clock().UTC(), 0); err != nil {
@@ -88,7 +91,7 @@ func (a *Auth) deleteSuspension(ctx context.Context, name string) error {
 	return a.store.Delete(ctx, KindSuspension, name)
 }
 
-// KeysOf returns the API keys that the named user created, directly or through other keys.
+// KeysOf returns the API keys that the named user owns.
 func (a *Auth) KeysOf(name string) ([]Key, error) {
 	keys, err := a.ListKeys()
 	return slices.DeleteFunc(keys, func(key Key) bool { return key.Owner != cleanName(name) }), err
@@ -103,9 +106,9 @@ func (a *Auth) deleteKeysOf(ctx context.Context, name string) error {
 	return err
 }
 
-// findKeyOwner returns the user who created key, directly or through other keys. It returns "" for a key that goes
+// findKeyCreator returns the user who created key, directly or through other keys. It returns "" for a key that goes
 // back to a node's command line.
-func (a *Auth) findKeyOwner(key Key) string {
+func (a *Auth) findKeyCreator(key Key) string {
 	for {
 		kind, creator, _ := strings.Cut(key.CreatedBy, ":")
 		if Kind(kind) == ByPassword {

@@ -64,15 +64,17 @@ func TestSuspensionStopsKeys(t *testing.T) {
 	a, _, _ := setup(t)
 	ctx := t.Context()
 	mustUser(t, a, "anna", Operator)
-	_, other := createKeyBy(t, a, "user:ben")
-	key, direct := createKeyBy(t, a, "user:anna")
-	parent, _ := createKeyBy(t, a, "user:anna")
-	_, derived := createKeyBy(t, a, "key:"+parent.ID+"/ben")
+	mustUser(t, a, "ben", Operator)
+	_, other := createKeyAs(t, a, "user:ben", Reader)
+	_, direct := createKeyAs(t, a, "user:anna", Reader)
+	parent, _ := createKeyAs(t, a, "user:anna", Reader)
+	_, derived := createKeyAs(t, a, "key:"+parent.ID+"/ben", Reader)
+	key, _ := createKeyBy(t, a, "user:anna")
 	_, _, err := a.IssueStationLogin(ctx, key.ID, []string{"127.0.0.7"})
 	requireOK(t, errors.Join(err, a.DeleteKey(ctx, parent.ID), a.SuspendUser(ctx, "anna")))
 	wantUsable(t, a, false, direct, derived)
-	if _, ok := a.StationByIP("127.0.0.7"); ok {
-		t.Error("the copier can still upload by its address")
+	if _, ok := a.StationByIP("127.0.0.7"); !ok {
+		t.Error("the copier, which has no owner, can no longer upload by its address")
 	}
 	requireOK(t, a.ReinstateUser(ctx, "anna"))
 	wantUsable(t, a, true, direct, derived)

@@ -94,31 +94,55 @@ func (a *Auth) UserName(typed string) string {
 
 // CreateUser adds a user. Errors: Invalid, Conflict when the name is taken.
 func (a *Auth) CreateUser(ctx context.Context, name, password string, role Role) (User, error) {
-	name = cleanName(name)
-	if err := checkName(name); err != nil {
+	return a.AddLocalUser(ctx, LocalUser{Name: name, Role: role, Password: &password})
+}
+
+// LocalUser describes a user to add.
+type LocalUser struct {
+	Name     string
+	Role     Role
+	Password *string // nil: the user chooses one through the link that NewLink creates
+	Sees     accessscope.Scope
+}
+
+// AddLocalUser adds a user, who inherits nothing from an earlier user of the same name, and who never exists without the
+// access scope. Errors: Invalid, Conflict when the name is taken.
+func (a *Auth) AddLocalUser(ctx context.Context, in LocalUser) (User, error) {
+	u, scope := User{Name: cleanName(in.Name), Role: in.Role, Invited: in.Password == nil}, in.Sees.Clean()
+	if err := cmp.Or(checkName(u.Name), u.Role.Validate(), validateScopeOf(u.Role, scope)); err != nil {
 		return User{}, err
 	}
-	if err := role.Validate(); err != nil {
-		return User{}, err
-	}
-	if err := a.SecurityPolicy().checkPassword(name, password); err != nil {
-		return User{}, err
-	}
-	hash, err := a.hasher.hash(ctx, password)
+	hash, err := a.firstHash(ctx, u.Name, in.Password)
 	if err != nil {
 		return User{}, err
 	}
-	return a.add(ctx, User{Name: name, Role: role}, hash)
-}
-
-// add stores a new local user, who inherits nothing from an earlier user of the same name.
-func (a *Auth) add(ctx context.Context, u User, hash string) (User, error) {
 	if _, _, taken := a.store.Get(KindUser, u.Name); !taken {
 		if err := a.deleteUserData(ctx, u.Name); err != nil {
 			return User{}, err
 		}
+		if err := a.setScope(ctx, userSourcePrefix+u.Name, u.Role, scope); err != nil {
+			return User{}, err
+		}
 	}
-	return a.insert(ctx, u, hash)
+	if u, err = a.insert(ctx, u, hash); err == nil {
+		u.Sees = a.scopeForListing(ByPassword, u.Name)
+	}
+	return u, err
+}
+
+// firstHash returns the hash of a new user's password, or a random hash that matches no password.
+func (a *Auth) firstHash(ctx context.Context, name string, password *string) (string, error) {
+	if password == nil {
+		random, err := a.random(saltBytes + hashBytes)
+		if err != nil {
+			return "", err
+		}
+		return a.hasher.encode(random[:saltBytes], random[saltBytes:]), nil
+	}
+	if err := a.SecurityPolicy().checkPassword(name, *password); err != nil {
+		return "", err
+	}
+	return a.hasher.hash(ctx, *password)
 }
 
 // insert stores a new account, or returns Conflict if the name is taken.

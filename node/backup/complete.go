@@ -166,7 +166,7 @@ func DocumentOf(key string) (id doc.ID, isRevision bool) {
 	case "intake":
 		name, _, _ := strings.Cut(path.Base(key), "-")
 		return doc.ID(name), false
-	case "records", "egress-bodies", "answers", "page-text":
+	case "records", "egress-bodies", "answers", "page-text", "sources":
 		name, _, _ := strings.Cut(rest, "/")
 		return doc.ID(name), folder == "records"
 	}

@@ -146,7 +146,11 @@ type Key struct {
 	UsedAt    *time.Time `json:"used_at,omitempty"`
 	// Sees is which documents its holder sees; nil: all.
 	Sees *accessscope.Scope `json:"sees,omitempty"`
-	// Owner is the user who created the key, if any. Suspended is true while that user is suspended.
+	// Service is true for the key of a device or service, which has no owner.
+	Service bool `json:"service,omitempty"`
+	// Owner is the user whose present rights limit the key, if any. LimitedTo is the role that the key then acts in, if it
+	// differs from Role. Suspended is true while the owner has none of the key's rights.
+	LimitedTo string `json:"limited_to,omitempty"`
 	Owner     string `json:"owner,omitempty"`
 	Suspended bool   `json:"suspended,omitempty"`
 }
@@ -171,6 +175,7 @@ type KeyRequest struct {
 	Expires    time.Time         // zero: never
 	From       []string          // of a station: its addresses, from which mail needs no password
 	Sees       accessscope.Scope // which documents its holder sees; the zero value: all
+	Service    bool              // the key has no owner
 }
 
 // NewKey is an API key with the only copy of its secrets.
@@ -190,7 +195,8 @@ func (c *Client) NewKey(ctx context.Context, r KeyRequest) (out NewKey, err erro
 		ExpiresAt *time.Time         `json:"expires_at,omitempty"`
 		From      []string           `json:"from,omitempty"`
 		Sees      *accessscope.Scope `json:"sees,omitempty"`
-	}{Name: r.Name, Role: r.Role, From: r.From}
+		Service   bool               `json:"service,omitempty"`
+	}{Name: r.Name, Role: r.Role, From: r.From, Service: r.Service}
 	if r.Sees.IsRestricted() {
 		in.Sees = &r.Sees
 	}

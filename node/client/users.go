@@ -38,10 +38,16 @@ func (c *Client) Users(ctx context.Context) ([]User, error) {
 
 // AddUser adds a user, who then chooses a password through the link from CreateUserLink.
 func (c *Client) AddUser(ctx context.Context, name, role string) (User, error) {
+	return c.AddUserWithScope(ctx, name, role, accessscope.Scope{})
+}
+
+// AddUserWithScope is like AddUser, and limits the user to an access scope from the start.
+func (c *Client) AddUserWithScope(ctx context.Context, name, role string, scope accessscope.Scope) (User, error) {
 	in := struct {
-		Name string `json:"name"`
-		Role string `json:"role"`
-	}{name, role}
+		Name string            `json:"name"`
+		Role string            `json:"role"`
+		Sees accessscope.Scope `json:"sees,omitzero"`
+	}{name, role, scope}
 	var out User
 	err := c.send(ctx, http.MethodPost, prefix+"/users", in, &out)
 	return out, err

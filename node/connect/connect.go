@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -142,6 +143,10 @@ type Site struct {
 	URL   func() string // base URL of this node's API
 	// CheckUpgraded, if not nil, returns Conflict while another node runs a release without filing.
 	CheckUpgraded func() error
+	// Selectors provides the types and sources that a filter or a scope may name.
+	Selectors selector.Catalogue
+	// CheckRemoval returns Conflict while a rule names the system. It may be nil.
+	CheckRemoval func(kind, name string) error
 	// KnownType reports whether a document type with the given name exists.
 	KnownType func(name string) bool
 	Document  func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index

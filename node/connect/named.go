@@ -239,7 +239,7 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 	if err := asSystem(e.Setting).Check(); err != nil {
 		return err
 	}
-	if err := s.checkOnNode(name, e.Setting); err != nil {
+	if err := cmp.Or(s.checkOnNode(name, e.Setting), s.checkSelectors(ctx, e.Setting, stored)); err != nil {
 		return err
 	}
 	e.By = by

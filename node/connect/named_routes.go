@@ -49,7 +49,7 @@ func (t Router[S]) Routes(more ...api.Route) []api.Route {
 	pause := func(paused bool) func(*api.Request, string) (any, error) {
 		return func(r *api.Request, name string) (any, error) { return nil, t.service.Pause(r.Context(), name, paused) }
 	}
-	remove := func(r *api.Request, name string) (any, error) { return nil, t.service.Remove(r.Context(), name) }
+	remove := func(r *api.Request, name string) (any, error) { return nil, t.removeSystem(r.Context(), name) }
 	return slices.Concat(t.pageRoutes(), []api.Route{
 		t.API(api.Route{Method: "DELETE", Action: kind + ".remove", Summary: "Delete the named " + kind + " connection"}, remove),
 		t.API(api.Route{Method: "POST", Path: "/pause", Action: kind + ".pause", Summary: "Pause the named " + kind + " connection"}, pause(true)),
@@ -133,7 +133,7 @@ func (t Router[S]) pageRoutes() []api.Route {
 		t.Form("/pause", kind+".pause", "Pause a connection", pause(true)),
 		t.Form("/resume", kind+".resume", "Resume a connection", pause(false)),
 		t.Form("/remove", kind+".remove", "Remove a connection", func(r *api.Request, name string, _ url.Values, _ *ui.SectionPage) error {
-			return t.service.Remove(r.Context(), name)
+			return t.removeSystem(r.Context(), name)
 		}),
 	}
 	save := forms.Form{Path: at, Action: kind + ".set", Summary: "Save a connection", Perm: auth.Maintain, Do: t.saveForm, Again: redisplay}

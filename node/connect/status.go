@@ -2,7 +2,6 @@ package connect
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -19,21 +18,6 @@ func FolderStatus(path, node string, starting bool, problem string) doc.Connecti
 		c.State = doc.ConnectionStarting
 	}
 	return c
-}
-
-// Sources picks the connections from which documents are imported (folders, buckets and mailboxes) and returns
-// their names, sorted. Each name has the form kind:name, such as "bucket:scans", which is how a document's record
-// identifies its sender.
-func Sources(all []doc.Connection) (out []string) {
-	for _, c := range all {
-		if slices.Contains([]string{doc.KindFolder, doc.KindBucket, "mailbox"}, c.Kind) {
-			out = append(out, c.Kind+":"+c.Name)
-		} else if c.Kind == "folders" && c.At != "" { // identified by path, like a folder of the configuration
-			out = append(out, doc.KindFolder+":"+c.At)
-		}
-	}
-	slices.Sort(out)
-	return slices.Compact(out)
 }
 
 // CauseCode returns the code of the doc.Cause in err, or else the detail of its doc.Error, or "".

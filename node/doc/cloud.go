@@ -150,10 +150,13 @@ type ImageTokenRule struct {
 type EgressRule struct {
 	Type   string          `json:"type,omitempty"`   // document type
 	Field  string          `json:"field,omitempty"`  // field name
-	Source string          `json:"source,omitempty"` // channel that the document came through: http, folder, cli …
+	Source string          `json:"source,omitempty"` // a sender such as bucket:scans, or one of Channels
 	Allow  DisclosureLevel `json:"allow"`
 	// Provider names the only model to which the rule applies. If it is empty, the rule applies to all external models.
 	Provider string `json:"provider,omitempty"`
+	// IsDead means that the rule names a type, field or source that does not exist. The rule then restricts all documents,
+	// and permits nothing. IsDead is set whenever the settings are read.
+	IsDead bool `json:"-"`
 }
 
 // EgressPolicy defines which data may be sent to external LLM providers. Without a rule, nothing may be sent. The
@@ -174,16 +177,20 @@ func (p EgressPolicy) For(provider string) EgressPolicy {
 	return out
 }
 
-// MaxDisclosure returns how much of a document may be sent to an external LLM provider to extract the named field. source
-// is the channel that the document came through, such as http or folder. The strictest matching rule wins, so
-// "never" overrides all others. An unknown level counts as "never". Rules for a single provider count only in the
-// policy that [EgressPolicy.For] returns.
-func (p EgressPolicy) MaxDisclosure(docType, field, source string) DisclosureLevel {
-	allowed := DisclosureLevel("")
+// MaxDisclosure returns how much of a document may be sent to an external LLM provider to extract the named field. from
+// holds the document's deliveries, each of which a rule must permit. The strictest matching rule wins, so "never"
+// overrides all others. An unknown level counts as "never". Rules for a single provider count only in the policy that
+// [EgressPolicy.For] returns.
+func (p EgressPolicy) MaxDisclosure(docType, field string, from ...DocumentSource) DisclosureLevel {
+	if len(from) == 0 {
+		from = []DocumentSource{{}}
+	}
+	allowed, isPermitted := DisclosureLevel(""), make([]bool, len(from))
 	for _, r := range p.Rules {
-		hit := (r.Type == "" || r.Type == docType) && (r.Field == "" || r.Field == field) && (r.Source == "" || r.Source == source)
+		hit := (r.Type == "" || r.Type == docType) && (r.Field == "" || r.Field == field) && MayBeFrom(from, r.Source)
 		switch {
-		case !hit || r.Provider != "":
+		case !hit && !r.IsDead || r.Provider != "":
+			continue
 		case !slices.Contains(CloudForms, r.Allow):
 			return CloudNever
 		case allowed == "" || r.Allow.Within(allowed):
@@ -191,18 +198,26 @@ func (p EgressPolicy) MaxDisclosure(docType, field, source string) DisclosureLev
 		case !allowed.Within(r.Allow):
 			allowed = CloudText // the level that both rules allow
 		}
+		for i, d := range from {
+			isPermitted[i] = isPermitted[i] || !r.IsDead && d.Is(r.Source)
+		}
 	}
-	return cmp.Or(allowed, CloudNever)
+	if slices.Contains(isPermitted, false) {
+		return CloudNever
+	}
+	return allowed
 }
 
 // SpendingLimit is a cluster-wide spending limit for LLM requests. Every limit that matches a request applies.
 type SpendingLimit struct {
 	Per    string `json:"per"`              // CapDay or CapMonth, in UTC
 	Type   string `json:"type,omitempty"`   // document type; empty: any
-	Source string `json:"source,omitempty"` // channel; empty: any
+	Source string `json:"source,omitempty"` // as in EgressRule; empty: any
 	Micros int64  `json:"micros"`           // millionths of the configured currency
 	// Provider names the only model whose requests count. If it is empty, those of all external models do.
 	Provider string `json:"provider,omitempty"`
+	// IsDead is as in EgressRule: the limit applies to all documents, but is no overall limit.
+	IsDead bool `json:"-"`
 }
 
 // The periods of a spending limit.
@@ -218,11 +233,12 @@ type SpendingLimits []SpendingLimit
 // Priority matches everything. Times are local, such as 20:00.
 type DeferralRule struct {
 	Type     string   `json:"type,omitempty"`     // document type
-	Source   string   `json:"source,omitempty"`   // channel that the document came through
+	Source   string   `json:"source,omitempty"`   // as in EgressRule
 	Priority Priority `json:"priority,omitempty"` // priority that the document was submitted with
 	From     string   `json:"from"`               // start of the window
 	Due      string   `json:"due"`                // deadline; no document waits beyond it
 	Provider string   `json:"provider,omitempty"` // the only model whose requests are deferred; empty: all
+	IsDead   bool     `json:"-"`                  // as in EgressRule: the rule applies to all documents
 }
 
 // LLMSettings holds all LLM settings that an administrator can change.
@@ -304,6 +320,8 @@ type EgressRequest struct {
 	Trial    bool            `json:"trial,omitempty"`    // an evaluation on a reviewed document; the model need not be enabled
 	Batch    bool            `json:"batch,omitempty"`    // sent in a batch file and processed asynchronously
 	Step     int             `json:"step,omitempty"`     // as ModelStep.Number; 0 for a request outside a route
+	// Sources holds the deliveries of the document for the policy and the limits. They are not logged.
+	Sources []DocumentSource `json:"-"`
 }
 
 // EgressOutcome is the result of an outbound LLM request.

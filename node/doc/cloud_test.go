@@ -44,15 +44,15 @@ func TestCloudPolicy_StrictestRuleDecides(t *testing.T) {
 		{"invoice", "iban", "http", doc.CloudNever},
 		{"receipt", "total_gross", "http", doc.CloudNever}, // no rule matches
 	} {
-		if got := p.MaxDisclosure(c.docType, c.field, c.source); got != c.want {
+		if got := p.MaxDisclosure(c.docType, c.field, doc.DocumentSource{c.source}); got != c.want {
 			t.Errorf("%s of %s by %s: %s, want %s", c.field, c.docType, c.source, got, c.want)
 		}
 	}
-	if (doc.EgressPolicy{}).MaxDisclosure("invoice", "total_gross", "http") != doc.CloudNever {
+	if (doc.EgressPolicy{}).MaxDisclosure("invoice", "total_gross", doc.DocumentSource{"http"}) != doc.CloudNever {
 		t.Error("without a rule something may leave")
 	}
 	bad := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: "all"}, {Allow: doc.CloudPage}}}
-	if got := bad.MaxDisclosure("invoice", "date", "http"); got.Within(doc.CloudPage) && got != doc.CloudNever {
+	if got := bad.MaxDisclosure("invoice", "date", doc.DocumentSource{"http"}); got.Within(doc.CloudPage) && got != doc.CloudNever {
 		t.Errorf("an unknown form lets %s leave", got)
 	}
 }

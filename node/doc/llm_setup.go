@@ -49,7 +49,14 @@ type LLMSetup struct {
 	MaxPages int `json:"max_pages,omitempty"`
 	// RateLimits replace those of the model, unless all are zero.
 	RateLimits RateLimits `json:"rate_limits,omitzero"`
+	// Name is the model's name in routes and rules. By default it is derived from Provider and Model.
+	Name string `json:"name,omitempty"`
+	// Replace allows the setup to take the place of another model of that name.
+	Replace bool `json:"replace,omitempty"`
 }
+
+// DetailNameTaken is the Error.Detail of an LLMSetup that needs another Name, or Replace.
+const DetailNameTaken = "name_taken"
 
 // LLMSetupResult describes the model that an LLMSetup has enabled.
 type LLMSetupResult struct {

@@ -90,6 +90,7 @@ type Facts struct {
 	LayoutSuspects map[string]int
 	Overdue        map[string]int // documents whose review is overdue, by type
 	BrokenRules    []BrokenRule
+	DeadRules      []DeadRule
 	// BackupEncryption holds the encryption of new backups by schedule name.
 	BackupEncryption map[string]EncryptionStatus
 }
@@ -162,6 +163,7 @@ func evaluate(f Facts) []Problem {
 	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)
 	l.checkRuleLists(f.BrokenRules)
+	l.checkDeadRules(f.DeadRules)
 	l.checkRetirements(f.Retiring)
 	l.checkLayoutAudits(f.LayoutSuspects)
 	l.checkOverdue(f.Overdue)

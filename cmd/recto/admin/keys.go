@@ -20,13 +20,14 @@ import (
 func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var role string
 	var ttl time.Duration
-	var asJSON bool
+	var asJSON, isService bool
 	var from string
 	var see scopeFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station or device (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
+		fs.StringVar(&role, "role", "", "add: role of the key, required; one of station or device (upload, and extract with a schema), reader, auditor, integration (upload and read), reviewer, operator or admin")
 		fs.DurationVar(&ttl, "ttl", 0, "add: lifetime of the key, such as 720h (default: no expiry)")
 		fs.StringVar(&from, "from", "", "add, with --role station: comma-separated IP addresses from which the device may send email without a password")
+		fs.BoolVar(&isService, "service", false, "add: the key has no owner, so it keeps its rights whatever happens to the user who created it")
 		see.register(fs, "add, scope")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
@@ -38,10 +39,13 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	case len(rest) == 0, len(rest) == 1 && rest[0] == "ls":
 		return listKeys(ctx, s.Out, c, asJSON)
 	case len(rest) == 2 && rest[0] == "add":
+		if role == "" {
+			return s.UsageError("the key has no role: add one, such as --role integration for a program that uploads and reads documents")
+		}
 		if role, err = parseRole(role); err != nil {
 			return err
 		}
-		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
+		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope(), Service: isService}, ttl, asJSON)
 	case len(rest) == 2 && rest[0] == "scope":
 		if err := c.SetKeyScope(ctx, rest[1], see.scope()); err != nil {
 			return err
@@ -53,9 +57,21 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
 		}
+		printDeadRules(ctx, s, c)
 		return s.Report(cli.Result{"id": rest[1], "removed": true}, "%s removed\n", rest[1])
 	}
 	return s.UnknownSubcommand()
+}
+
+// printDeadRules warns of the rules of language models that name a user or key that does not exist. No rule may prevent
+// the removal of an account.
+func printDeadRules(ctx context.Context, s cli.Session, c *client.Client) {
+	status, _ := c.LLMStatus(ctx) // the caller may have removed its own key; the health checks report the rule too
+	for _, warning := range status.Warnings {
+		if strings.Contains(warning, "@key:") || strings.Contains(warning, "@user:") {
+			terminal.Fprintf(s.Err, "warning: language models: %s\n", warning)
+		}
+	}
 }
 
 // runStationExtract shows whether the role station may extract files with a schema. An argument changes that first.
@@ -119,6 +135,12 @@ func listKeys(ctx context.Context, out io.Writer, c *client.Client, asJSON bool)
 		until := "never"
 		if k.ExpiresAt != nil {
 			until = k.ExpiresAt.Local().Format(time.DateTime)
+		}
+		if k.LimitedTo != "" {
+			k.Role += " (limited to " + k.LimitedTo + ")"
+		}
+		if k.Service && k.Role != "station" {
+			k.Role += " (service)"
 		}
 		if k.Suspended {
 			until += " (suspended)"

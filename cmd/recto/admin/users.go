@@ -2,7 +2,6 @@ package admin
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -48,14 +47,9 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 		if role, err = parseRole(role); err != nil {
 			return err
 		}
-		u, err := c.AddUser(ctx, rest[1], role)
+		u, err := c.AddUserWithScope(ctx, rest[1], role, access.scope())
 		if err != nil {
 			return err
-		}
-		if scope := access.scope(); scope.IsRestricted() { // limit the scope before a sign-in link exists
-			if err := c.SetUserScope(ctx, u.Name, scope); err != nil {
-				return errors.Join(err, c.DeleteUser(ctx, u.Name))
-			}
 		}
 		return printPasswordLink(ctx, s, c, u.Name, asJSON)
 	case len(rest) == 2 && rest[0] == "link":
@@ -64,7 +58,8 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 		if role, err = parseRole(rest[2]); err != nil {
 			return err
 		}
-		return report(cli.Result{"name": rest[1], "role": role}, rest[1]+" is "+role+" now and has to sign in again", c.SetRole(ctx, rest[1], role))
+		err := reportStoppedKeys(ctx, s, c, func() error { return c.SetRole(ctx, rest[1], role) })
+		return report(cli.Result{"name": rest[1], "role": role}, rest[1]+" is "+role+" now and has to sign in again", err)
 	case len(rest) == 2 && rest[0] == "scope":
 		return report(cli.Result{"name": rest[1], "scope": access.scope()}, rest[1]+" has access to "+describeScope(access.scope()), c.SetUserScope(ctx, rest[1], access.scope()))
 	case len(rest) == 2 && rest[0] == "mfa":
@@ -98,6 +93,9 @@ func removeUser(ctx context.Context, s cli.Session, c *client.Client, name strin
 		if err == nil && strings.EqualFold(k.Owner, name) {
 			terminal.Fprintf(s.Err, "The API key %s (%s) was revoked.\n", k.ID, k.Name)
 		}
+	}
+	if err == nil {
+		printDeadRules(ctx, s, c)
 	}
 	return err
 }

@@ -15,9 +15,8 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typeimport"
 	"github.com/recto-edge/recto/node/extract/core/types"
-	"github.com/recto-edge/recto/node/extract/jsonschema"
-	"github.com/recto-edge/recto/node/sys/charset"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -26,20 +25,20 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON, discard bool
 	o := addOptions{renamed: map[string]string{}}
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&o.name, "name", "", "with add: the `name` of the type, in place of the name or title in the file")
+		fs.StringVar(&o.Name, "name", "", "with add: the `name` of the type, in place of the name or title in the file; a JSON Schema needs it to replace a type")
 		fs.StringVar(&o.review, "review", "", "with add: the review `setting`: all, uncertain, afterwards or never")
-		fs.BoolVar(&o.detect, "detect", false, "with add: detect the type even if it resembles another type, whose new documents it may then take")
+		fs.BoolVar(&o.Detect, "detect", false, "with add: detect the type even if it resembles another type, whose new documents it may then take")
 		const alwaysAskUsage = "with add: ask the model every time, even if the layout is learned; " +
 			"--always-ask=false ends that"
 		fs.BoolFunc("always-ask", alwaysAskUsage, func(text string) error {
 			isOn, err := strconv.ParseBool(text)
-			o.alwaysAsk = &isOn
+			o.AlwaysAsk = &isOn
 			return err
 		})
 		const instructionsUsage = "with add: the `text` that a model receives, unredacted, with every request for the type's values; " +
 			"an empty text removes it"
 		fs.Func("instructions", instructionsUsage, func(text string) error {
-			o.instructions = &text
+			o.Instructions = &text
 			return nil
 		})
 		fs.Func("rename", "with add: keep the values of a renamed field or table.column, as `old=new`; repeatable", o.addRename)
@@ -108,13 +107,10 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 
 // addOptions holds the flags of "recto types add".
 type addOptions struct {
-	name         string  // if not empty, replaces the name that the file gives
-	review       string  // if not empty, becomes the type's review mode
-	detect       bool    // detect the type even if its schema resembles another type
-	alwaysAsk    *bool   // nil if the flag is absent
-	instructions *string // nil if the flag is absent
-	isDryRun     bool
-	renamed      map[string]string // as for client.CheckType
+	typeimport.Options
+	review   string // if not empty, becomes the type's review mode
+	isDryRun bool
+	renamed  map[string]string // as for client.CheckType
 }
 
 func (o addOptions) addRename(text string) error {
@@ -132,30 +128,18 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	if err != nil {
 		return err
 	}
-	file, err := parseTypeFile([]byte(charset.Decode(raw, charset.Hints{Default: charset.UTF8}).Text), o.name)
+	all, err := c.Types(ctx)
+	if err != nil {
+		return err
+	}
+	imported, err := typeimport.Parse(raw, all, o.Options)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
+	file, rival := imported.File, imported.Rival
 	t, mode := file.Definition(doc.Type{}), cmp.Or(doc.ReviewMode(o.review), file.Review)
 	if modes := types.ReviewModes(t); mode != "" && !slices.Contains(modes, mode) {
 		return doc.Errorf(doc.Invalid, "the type %s cannot have the review setting %q: choose one of %v", t.Name, mode, modes)
-	}
-	rival := ""
-	if jsonschema.IsSchema(raw) {
-		all, err := c.Types(ctx)
-		if err != nil {
-			return err
-		}
-		t, rival = jsonschema.ProtectOtherTypes(jsonschema.KeepSettings(t, all), all)
-	}
-	if o.detect {
-		t.OnRequest, rival = false, ""
-	}
-	if o.alwaysAsk != nil {
-		t.AlwaysAsk = *o.alwaysAsk
-	}
-	if o.instructions != nil {
-		t.Instructions = strings.TrimSpace(*o.instructions)
 	}
 	check, err := checkType(ctx, s, c, t, o)
 	if err != nil {
@@ -172,6 +156,7 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	if err != nil {
 		return err
 	}
+	printNamesakes(s, t, all)
 	if saved.Disabled {
 		_, _ = terminal.Fprintf(s.Err, "%[1]s is switched off. To use it, run recto types enable %[1]s.\n", t.Name)
 	}
@@ -182,21 +167,14 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path string, 
 	return s.Report(saved, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
 }
 
-// parseTypeFile parses a type definition or a JSON Schema. The title of a schema alone never replaces a built-in type.
-func parseTypeFile(raw []byte, name string) (t doc.TypeFile, err error) {
-	if !jsonschema.IsSchema(raw) {
-		t, err = types.DecodeFile(raw)
-		t.Name = cmp.Or(name, t.Name)
-		return t, err
+// printNamesakes prints which built-in type the saved type t has replaced, and which other type has its title. before holds
+// the types before t was saved.
+func printNamesakes(s cli.Session, t doc.Type, before []doc.Type) {
+	replaced, _ := types.Find(before, t.Name) // zero for a new type
+	if builtIn, err := types.Find(types.Shipped(), t.Name); err == nil && builtIn.Version() == replaced.Version() && builtIn.Version() != t.Version() {
+		_, _ = terminal.Fprintf(s.Err, "%[1]s replaces the built-in type. To restore that type, run recto types rm %[1]s.\n", t.Name)
 	}
-	switch t.Type, err = jsonschema.Convert(raw, name); {
-	case err != nil:
-		return t, err
-	case t.Name == "":
-		return t, doc.Errorf(doc.Invalid, "the JSON Schema has no title: name the type with --name")
-	case name == "" && slices.ContainsFunc(types.Shipped(), func(builtIn doc.Type) bool { return builtIn.Name == t.Name }):
-		return t, doc.Errorf(doc.Invalid,
-			"the JSON Schema would replace the built-in type %[1]s: name the type with --name, or replace that type with --name %[1]s", t.Name)
+	if other, found := typeimport.FindByTitle(before, t); found && replaced.Title != t.Title {
+		_, _ = terminal.Fprintf(s.Err, "warning: the type %s has the same title, %q\n", other.Name, other.Title)
 	}
-	return t, nil
 }

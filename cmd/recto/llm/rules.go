@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -129,8 +130,7 @@ func setDeferralRules(settings *doc.LLMSettings, model string, args []string) er
 			return fmt.Errorf("invalid rule %q: use the form invoice=20:00-07:00", arg)
 		}
 		w := doc.DeferralRule{Provider: model}
-		selector, priority, _ := strings.Cut(selector, ":")
-		w.Priority = doc.Priority(priority)
+		selector, w.Priority = cutPriority(selector)
 		w.Type, _, w.Source = parseSelector(selector)
 		egress.RemoveDeferral(settings, w)
 		if hours == "" {
@@ -142,6 +142,16 @@ func setDeferralRules(settings *doc.LLMSettings, model string, args []string) er
 		settings.Wait = append(settings.Wait, w)
 	}
 	return nil
+}
+
+// cutPriority splits the selector of a deferral rule from the priority after its last colon. A source contains a colon too,
+// so there the end is a priority only if it names one.
+func cutPriority(text string) (selector string, priority doc.Priority) {
+	selector, end, found := strings.CutLast(text, ":")
+	if !found || strings.Contains(selector, "@") && !slices.Contains(doc.Priorities, doc.Priority(end)) {
+		return text, ""
+	}
+	return selector, doc.Priority(end)
 }
 
 // printCostForecast prints the estimated LLM cost of a number of documents. args holds the number and, optionally,

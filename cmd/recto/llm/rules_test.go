@@ -36,3 +36,19 @@ func TestCloud_RulesAndCapsAsTyped(t *testing.T) {
 		}
 	}
 }
+
+func TestDeferralRuleNamesOneSource(t *testing.T) {
+	t.Parallel()
+	for selector, want := range map[string]doc.DeferralRule{
+		"all:batch":                 {Priority: doc.Batch},
+		"invoice@folder:batch":      {Type: "invoice", Source: "folder", Priority: doc.Batch},
+		"all@bucket:acme":           {Source: "bucket:acme"},
+		"all@folder:/srv/a.b:batch": {Source: "folder:/srv/a.b", Priority: doc.Batch},
+	} {
+		var settings doc.LLMSettings
+		want.From, want.Due = "20:00", "07:00"
+		if err := setDeferralRules(&settings, "", []string{selector + "=20:00-07:00"}); err != nil || settings.Wait[0] != want {
+			t.Errorf("%s: got %+v, %v", selector, settings.Wait, err)
+		}
+	}
+}

@@ -19,11 +19,16 @@ import (
 )
 
 // setupFlags holds the flags that only "recto llm setup" has.
-type setupFlags struct{ provider, limit, send, pages string }
+type setupFlags struct {
+	provider, limit, send, pages, name string
+	replace                            bool
+}
 
 // register defines the flags on flags.
 func (f *setupFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&f.provider, "provider", "", "setup: openai, azure, or compatible for any other server with OpenAI's API (default: openai)")
+	flags.StringVar(&f.name, "name", "", "setup: the model's name in routes and rules (default: derived from the provider and the model)")
+	flags.BoolVar(&f.replace, "replace", false, "setup: replace another model of that name, with its address and prices, also in routes")
 	flags.StringVar(&f.limit, "limit", "", "setup: monthly spending limit of all external models together, such as 10 (default: the current limit, at first 10 USD)")
 	flags.StringVar(&f.send, "send", "", "setup: what the model may receive, one of redacted (text), unredacted (text), or images (unredacted text and page images)")
 	flags.StringVar(&f.pages, "pages", "", "setup: how many pages of a document the model may receive, or all (default: the current limit, at first all)")
@@ -67,6 +72,9 @@ func (f *llmFlags) setUpModel(ctx context.Context, s cli.Session, c *client.Clie
 	}
 	_, _ = fmt.Fprintln(prompter.Out, "Testing the connection, with none of your documents.")
 	result, err := c.SetUpLLM(ctx, setup)
+	if doc.DetailOf(err) == doc.DetailNameTaken {
+		return fmt.Errorf("%w (--name NAME or --replace)", err)
+	}
 	if err != nil {
 		return err
 	}
@@ -81,7 +89,7 @@ func (f *llmFlags) parseSetup() (setup doc.LLMSetup, err error) {
 	setup = doc.LLMSetup{
 		Provider: cmp.Or(doc.ProviderKind(f.setup.provider), doc.ProviderOpenAI), URL: f.provider.URL, Model: f.provider.Model, LAN: f.provider.LAN,
 		Confirms: f.confirms, TimeoutSeconds: int(math.Ceil(f.timeout.Seconds())), Effort: f.provider.Abilities.Effort,
-		RateLimits: f.provider.RateLimits,
+		RateLimits: f.provider.RateLimits, Name: f.setup.name, Replace: f.setup.replace,
 	}
 	if f.provider.Abilities.Reasoning {
 		setup.Effort = cmp.Or(setup.Effort, "low")

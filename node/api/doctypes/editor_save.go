@@ -10,7 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/textmatch"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
+	"github.com/recto-edge/recto/node/doctypes/typeimport"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
 	"github.com/recto-edge/recto/node/llm/typedraft"
@@ -35,9 +37,12 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	isNew := t.Name == ""
 	var stored doc.Type
 	if isNew {
-		t, stored, err = e.nameNewType(r.Context(), t)
+		t, err = e.nameNewType(r.Context(), t)
 	} else {
 		stored, err = e.Types.Get(r.Context(), t.Name)
+	}
+	if err == nil && !textmatch.Equal(t.Title, stored.Title) {
+		err = e.checkTitleIsFree(r, t)
 	}
 	if err != nil {
 		return err
@@ -127,30 +132,44 @@ func lossViews(losses []typechange.Loss) (views []ui.FieldLoss) {
 	return views
 }
 
-// nameNewType derives the name of t from its title, and returns the built-in type of that name, if any. A type that
-// resembles another one is used only on request.
-func (e Editor) nameNewType(ctx context.Context, t doc.Type) (named, replaced doc.Type, err error) {
+// nameNewType derives a name that no type has from the title of t. A type that resembles another one is used only on request.
+func (e Editor) nameNewType(ctx context.Context, t doc.Type) (doc.Type, error) {
 	if t.Title = strings.TrimSpace(t.Title); t.Title == "" {
-		return t, replaced, doc.Errorf(doc.Invalid, "cannot save the type, because it has no title: enter a title")
+		return t, doc.Errorf(doc.Invalid, "cannot save the type, because it has no title: enter a title")
 	}
 	all, err := e.Types.List(ctx)
 	if err != nil {
-		return t, replaced, err
+		return t, err
 	}
-	t.Name = typedraft.NameOf(t.Title)
-	if replaced, err = types.Find(all, t.Name); err == nil && !isReplaceable(replaced) {
-		return t, replaced, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", t.Name)
+	derived := typedraft.NameOf(t.Title)
+	t.Name = derived
+	for n := 2; slices.ContainsFunc(all, func(other doc.Type) bool { return other.Name == t.Name }); n++ {
+		t.Name = fmt.Sprintf("%.58s_%d", derived, n)
 	}
 	if !t.OnRequest {
-		t, _ = jsonschema.ProtectOtherTypes(t, all)
+		t, _ = jsonschema.ProtectOtherTypes(t, doc.EnabledTypes(all))
 	}
-	return t, replaced, nil
+	return t, nil
 }
 
-// isReplaceable reports whether t is the built-in purchase order or delivery note, and nobody has edited it or switched it off.
-func isReplaceable(t doc.Type) bool {
-	builtIn, err := types.Find(types.Shipped(), t.Name)
-	return err == nil && types.IsPlainBuiltIn(t) && builtIn.Version() == t.Version() && !t.Disabled
+// checkTitleIsFree returns Conflict if another type has the title of t, in English or in the user's language.
+func (e Editor) checkTitleIsFree(r *api.Request, t doc.Type) error {
+	all, err := e.Types.List(r.Context())
+	if err != nil {
+		return err
+	}
+	translated, translate := slices.Clone(all), r.LabelTranslator("")
+	for i := range translated {
+		translated[i].Title = translate("title", translated[i].Title)
+	}
+	other, found := typeimport.FindByTitle(slices.Concat(all, translated), t)
+	switch {
+	case !found:
+		return nil
+	case isDeletable(other.Name):
+		return doc.Errorf(doc.Conflict, "there is already a document type %q: choose another title, or edit that type", other.Title)
+	}
+	return doc.Errorf(doc.Conflict, "there is a built-in document type %q: choose another title, edit that type, or switch it off first", other.Title)
 }
 
 // reprocess assigns a type to its examples. It returns the number of other waiting documents that are reprocessed

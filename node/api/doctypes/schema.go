@@ -1,8 +1,11 @@
 package doctypes
 
 import (
+	"strings"
+
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/typeimport"
 	"github.com/recto-edge/recto/node/extract/jsonschema"
 )
 
@@ -12,27 +15,25 @@ func (s *server) putSchema(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	t, err := jsonschema.Convert(content, c.RawParam("type"))
-	if err != nil {
-		return err
+	o := typeimport.Options{Name: strings.Clone(c.RawParam("type")), Detect: c.Query("detect") == "true"}
+	switch value := c.Query("always_ask"); value {
+	case "":
+	case "true", "false":
+		o.AlwaysAsk = new(value == "true")
+	default:
+		return doc.Errorf(doc.Invalid, "always_ask is %q: use true or false", value)
 	}
 	all, err := s.ports.Types.List(c.Context())
 	if err != nil {
 		return err
 	}
-	t = jsonschema.KeepSettings(t, all)
-	if c.Query("detect") != "true" {
-		t, _ = jsonschema.ProtectOtherTypes(t, all)
-	}
-	switch value := c.Query("always_ask"); value {
-	case "":
-	case "true", "false":
-		t.AlwaysAsk = value == "true"
-	default:
-		return doc.Errorf(doc.Invalid, "always_ask is %q: use true or false", value)
-	}
-	if err := s.saveType(c, t, nil); err != nil {
+	imported, err := typeimport.ParseSchema(content, all, o)
+	if err != nil {
 		return err
 	}
-	return c.JSON(t)
+	p, err := s.saveFile(c, imported.File)
+	if err != nil {
+		return err
+	}
+	return c.JSON(p.saved)
 }

@@ -63,9 +63,9 @@ func (p savePlan) changesSettings() bool {
 	return p.request.Review != "" || p.request.Default != doc.Target{}
 }
 
-// planSave checks the file in the body, and the caller's permission for each of its parts. It stores nothing.
-func (s *server) planSave(c *api.Request) (p savePlan, err error) {
-	file, name := *c.Input().(*doc.TypeFile), c.RawParam("type")
+// planSave checks file, and the caller's permission for each of its parts. It stores nothing.
+func (s *server) planSave(c *api.Request, file doc.TypeFile) (p savePlan, err error) {
+	name := c.RawParam("type")
 	if file.Name = cmp.Or(file.Name, name); file.Name != name {
 		return p, doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", file.Name, name)
 	}
@@ -134,15 +134,21 @@ func (p savePlan) apply(putSettings func(doc.Targets) error, saveType func(after
 
 // putType saves the file in the body as the type in the path.
 func (s *server) putType(c *api.Request) error {
-	p, err := s.planSave(c)
+	p, err := s.saveFile(c, *c.Input().(*doc.TypeFile))
 	if err != nil {
 		return err
 	}
-	putSettings := func(request doc.Targets) error { return s.putSettings(c, p.saved, request) }
-	if err := p.apply(putSettings, func(afterwards func() error) error { return s.saveType(c, p.saved, afterwards) }); err != nil {
-		return err
-	}
 	return c.JSON(fileOf(p.saved, p.after))
+}
+
+// saveFile saves file as the type in the path.
+func (s *server) saveFile(c *api.Request, file doc.TypeFile) (savePlan, error) {
+	p, err := s.planSave(c, file)
+	if err != nil {
+		return p, err
+	}
+	putSettings := func(request doc.Targets) error { return s.putSettings(c, p.saved, request) }
+	return p, p.apply(putSettings, func(afterwards func() error) error { return s.saveType(c, p.saved, afterwards) })
 }
 
 // putSettings stores the review setting or the targets of t, with the audit event of their own route.
@@ -156,7 +162,7 @@ func (s *server) putSettings(c *api.Request, t doc.Type, request doc.Targets) er
 
 // diffType responds with what putType would change.
 func (s *server) diffType(c *api.Request) error {
-	p, err := s.planSave(c)
+	p, err := s.planSave(c, *c.Input().(*doc.TypeFile))
 	if err != nil {
 		return err
 	}

@@ -135,7 +135,7 @@ func (h Handlers) runImport(r *api.Request, name string, content []byte, o refli
 
 func (h Handlers) setAccess(r *api.Request, typeNames []string) error {
 	scope := accessscope.Scope{Types: typeNames}.Clean()
-	if err := r.ValidateScope(scope); err != nil {
+	if err := r.ValidateScope(scope, accessscope.Scope{}); err != nil {
 		return err
 	}
 	r.SetAuditDetail("visible_to=" + strings.Join(scope.Types, ","))

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
 )
 
 // Gate controls and records outbound LLM requests.
@@ -77,8 +78,9 @@ const (
 type Types func(context.Context) ([]doc.Type, error)
 
 // Routes returns the API routes and the settings page for LLM providers and the egress ledger.
-func Routes(gate Gate, types Types) []api.Route {
-	h := handlers{gate, types}
+// sources returns the senders that a rule can name, and may be nil.
+func Routes(gate Gate, types Types, sources func() ([]ui.Option, error)) []api.Route {
+	h := handlers{gate, types, sources}
 	return slices.Concat(h.pageRoutes(), h.requestRoutes(), h.routerRoutes(), h.evaluationRoutes(), []api.Route{
 		{Method: "GET", Path: llmPath, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "Get the LLM settings and status", Answer: doc.LLMStatus{}},
 		{Method: "GET", Path: llmPath + "/forecast", Perm: auth.StatusRead, Long: true, Handle: h.getForecast, Summary: "Forecast LLM costs", Answer: doc.ModelForecast{}, Query: []api.Query{
@@ -123,7 +125,8 @@ func Routes(gate Gate, types Types) []api.Route {
 // handlers implements the LLM and egress ledger routes.
 type handlers struct {
 	Gate
-	types Types
+	types   Types
+	sources func() ([]ui.Option, error)
 }
 
 // getStatus responds with the LLM settings, spending limits and warnings as JSON.

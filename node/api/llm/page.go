@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/entered"
+	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/ui"
 )
@@ -219,12 +220,13 @@ func (h handlers) removeModel(r *api.Request, _ url.Values) error {
 	})
 }
 
-// setEgressRule replaces the rule for what may be sent to an LLM for the form's document type and model. An empty
+// setEgressRule replaces the rule for what may be sent to an LLM for the form's selector. An empty
 // level removes the rule.
 func (h handlers) setEgressRule(r *api.Request, form url.Values) error {
 	rule := doc.EgressRule{Type: form.Get("type"), Allow: doc.DisclosureLevel(form.Get("form")), Provider: form.Get("model")}
+	rule.Field, rule.Source = form.Get("field"), form.Get("source")
 	r.SetAuditSubject(rule.Provider)
-	r.SetAuditDetail("type=" + rule.Type + " allow=" + string(rule.Allow))
+	r.SetAuditDetail("type=" + rule.Type + describeSelector(form, "field", "source") + " allow=" + string(rule.Allow))
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		egress.SetRule(settings, rule)
 		return nil
@@ -245,19 +247,30 @@ func (h handlers) setPageLimit(r *api.Request, form url.Values) (err error) {
 	})
 }
 
-// setMonthlyLimit replaces the monthly spending limit of the form's model, or else the overall one. An empty amount
-// removes the limit of a model.
+// describeSelector returns those of the named fields that form has filled in, for the audit event.
+func describeSelector(form url.Values, names ...string) (text string) {
+	for _, name := range names {
+		if value := form.Get(name); value != "" {
+			text += " " + name + "=" + value
+		}
+	}
+	return text
+}
+
+// setMonthlyLimit replaces the spending limit of the form's model, type and source, by default the monthly one. An empty
+// amount removes any limit other than the overall one.
 func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) (err error) {
-	limit := doc.SpendingLimit{Per: doc.CapMonth, Provider: form.Get("model")}
-	isRemoval := limit.Provider != "" && strings.TrimSpace(form.Get("month")) == ""
+	limit := doc.SpendingLimit{Per: cmp.Or(form.Get("per"), doc.CapMonth), Type: form.Get("type"), Source: form.Get("source"), Provider: form.Get("model")}
+	selector := describeSelector(form, "per", "type", "source")
+	isRemoval := !budget.IsOverall(limit) && strings.TrimSpace(form.Get("month")) == ""
 	if limit.Micros, err = entered.ParseMicros(form.Get("month"), r.Notation()); err != nil && !isRemoval {
 		return err
 	}
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		r.SetAuditSubject(limit.Provider)
-		r.SetAuditDetail("limit=none")
+		r.SetAuditDetail("limit=none" + selector)
 		if egress.RemoveLimit(settings, limit); !isRemoval {
-			r.SetAuditDetail("limit=" + formatMicros(limit.Micros, settings.Currency))
+			r.SetAuditDetail("limit=" + formatMicros(limit.Micros, settings.Currency) + selector)
 			settings.Caps = append(settings.Caps, limit)
 		}
 		return nil
@@ -267,6 +280,7 @@ func (h handlers) setMonthlyLimit(r *api.Request, form url.Values) (err error) {
 // setDeferralRule replaces the time window for the form's document type and model. Empty times remove it.
 func (h handlers) setDeferralRule(r *api.Request, form url.Values) error {
 	rule := doc.DeferralRule{Type: form.Get("type"), Provider: form.Get("model"), From: form.Get("from"), Due: form.Get("due")}
+	rule.Source, rule.Priority = form.Get("source"), doc.Priority(form.Get("priority"))
 	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
 		if egress.RemoveDeferral(settings, rule); rule.From != "" || rule.Due != "" {
 			settings.Wait = append(settings.Wait, rule)

@@ -70,6 +70,7 @@ func (h handlers) setUpModelForm(r *api.Request) error {
 // renderSetupError renders the setup form again with the submitted values and the error, if the user can correct it.
 func (h handlers) renderSetupError(r *api.Request, form url.Values, err error) error {
 	view := setupForm(form)
+	view.IsNameTaken = view.Replace || doc.DetailOf(err) == doc.DetailNameTaken
 	if view.Error, err = r.FormError(err); err != nil {
 		return err
 	}
@@ -121,6 +122,7 @@ func setupForm(form url.Values) *ui.LLMSetup {
 	return &ui.LLMSetup{
 		Provider: form.Get("provider"), URL: form.Get("url"), Model: form.Get("model"), Limit: form.Get("limit"), Send: form.Get("send"),
 		PriceIn: form.Get("price_in"), PriceOut: form.Get("price_out"), Confirms: form.Has("confirms"),
+		Name: strings.TrimSpace(form.Get("name")), Replace: form.Has("replace"),
 		Timeout: form.Get("timeout"), DefaultTimeout: defaultTimeoutSeconds(true),
 	}
 }
@@ -129,6 +131,7 @@ func setupForm(form url.Values) *ui.LLMSetup {
 func parseSetup(form url.Values, notation entered.Notation) (setup doc.LLMSetup, err error) {
 	f := setupForm(form)
 	setup = doc.LLMSetup{Provider: doc.ProviderKind(f.Provider), URL: f.URL, Model: f.Model, Key: form.Get("key"), Send: doc.LLMConsent(f.Send)}
+	setup.Name, setup.Replace = f.Name, f.Replace
 	if f.Provider == lanProvider {
 		setup.Provider, setup.LAN, setup.Confirms = doc.ProviderCompatible, true, &f.Confirms
 		setup.TimeoutSeconds, err = parseTimeout(form)

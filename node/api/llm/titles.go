@@ -33,6 +33,9 @@ func (all titles) ofField(docType, name string) string {
 }
 
 // selector returns what a disclosure rule or spending limit applies to.
-func (all titles) selector(docType, field, source, model string) ui.LLMSelector {
-	return ui.LLMSelector{Type: all.ofType(docType), Field: all.ofField(docType, field), Source: source, Model: model}
+func (all titles) selector(docType, field, source, model string, isDead bool) ui.LLMSelector {
+	return ui.LLMSelector{
+		Type: all.ofType(docType), Field: all.ofField(docType, field), Source: source, Model: model, IsDead: isDead,
+		Removal: map[string]string{"type": docType, "field": field, "source": source, "model": model},
+	}
 }

@@ -56,13 +56,18 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	if err := h.addLatestRequests(r, &view, names); err != nil {
 		return err
 	}
+	if view.Channels = doc.Channels; h.sources != nil {
+		if view.Sources, err = h.sources(); err != nil {
+			return err
+		}
+	}
 	return r.Render(ui.PageCloud, view)
 }
 
 // allowsUnredacted reports whether policy lets an external model receive the unredacted text of any document.
 func allowsUnredacted(policy doc.EgressPolicy) bool {
 	return slices.ContainsFunc(policy.Rules, func(rule doc.EgressRule) bool {
-		return doc.CloudPage.Within(policy.MaxDisclosure(rule.Type, rule.Field, rule.Source))
+		return doc.CloudPage.Within(policy.MaxDisclosure(rule.Type, rule.Field, doc.DocumentSource{rule.Source}))
 	})
 }
 
@@ -110,8 +115,14 @@ func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
 	}
 	view.Rules = ruleViews(st.Settings.Policy.Rules, names)
 	for _, c := range st.Caps {
+		selector := names.selector(c.Type, "", c.Source, c.Provider, c.IsDead)
+		if c.Type == "" && c.Source == "" { // the other limits have forms of their own
+			selector.Removal = nil
+		} else {
+			selector.Removal["per"] = c.Per
+		}
 		view.Caps = append(view.Caps, ui.SpendingLimit{
-			LLMSelector: names.selector(c.Type, "", c.Source, c.Provider), Per: c.Per,
+			LLMSelector: selector, Per: c.Per,
 			Amount: formatMicros(c.Micros, view.Currency), Spent: formatMicros(c.Spent, view.Currency),
 		})
 		switch amount := strings.TrimSpace(formatMicros(c.Micros, "")); {
@@ -122,7 +133,8 @@ func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
 		}
 	}
 	for _, w := range st.Settings.Wait {
-		selector := names.selector(w.Type, "", w.Source, w.Provider)
+		selector := names.selector(w.Type, "", w.Source, w.Provider, w.IsDead)
+		selector.Removal["priority"] = string(w.Priority)
 		view.Deferrals = append(view.Deferrals, ui.DeferralRule{LLMSelector: selector, Priority: string(w.Priority), From: w.From, Due: w.Due})
 	}
 }
@@ -130,7 +142,7 @@ func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
 // ruleViews converts disclosure rules to their view models.
 func ruleViews(rules []doc.EgressRule, names titles) (out []ui.EgressRule) {
 	for _, r := range rules {
-		out = append(out, ui.EgressRule{LLMSelector: names.selector(r.Type, r.Field, r.Source, r.Provider), Form: string(r.Allow)})
+		out = append(out, ui.EgressRule{LLMSelector: names.selector(r.Type, r.Field, r.Source, r.Provider, r.IsDead), Form: string(r.Allow)})
 	}
 	return out
 }

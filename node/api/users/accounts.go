@@ -87,7 +87,8 @@ type (
 		Password string    `json:"password,omitempty"`
 		Role     auth.Role `json:"role"`
 
-		DisplayName string `json:"display_name,omitempty"`
+		DisplayName string            `json:"display_name,omitempty"`
+		Sees        accessscope.Scope `json:"sees,omitzero"` // access scope: which documents the user may see; by default all
 	}
 	// UserLink is a one-time link to the page on which a user chooses a password.
 	UserLink struct {
@@ -106,8 +107,9 @@ type (
 		Name      string             `json:"name"`
 		Role      auth.Role          `json:"role"`
 		ExpiresAt *time.Time         `json:"expires_at,omitempty"`
-		From      []string           `json:"from,omitempty"` // for a scanning device: the network addresses from which it may send mail without a password
-		Sees      *accessscope.Scope `json:"sees,omitempty"` // access scope: which documents the key may see; nil means all
+		From      []string           `json:"from,omitempty"`    // for a scanning device: the network addresses from which it may send mail without a password
+		Sees      *accessscope.Scope `json:"sees,omitempty"`    // access scope: which documents the key may see; nil means all
+		Service   bool               `json:"service,omitempty"` // the key has no owner
 	}
 	// NewKey is the response that contains a newly created API key and its secret. Login and Password are set only
 	// for a scanning device, and are meant to be typed into that device.
@@ -206,14 +208,14 @@ func (s *server) users(c *api.Request) error {
 // createUser creates a user from the JSON body and responds with the new user. The password is optional.
 func (s *server) createUser(c *api.Request) error {
 	in := c.Input().(*UserRequest)
-	add := func() (auth.User, error) { return s.auth.CreateUser(c.Context(), in.Name, in.Password, in.Role) }
-	if in.Password == "" {
-		add = func() (auth.User, error) { return s.auth.AddUser(c.Context(), in.Name, in.Role) }
+	user := auth.LocalUser{Name: in.Name, Role: in.Role, Sees: in.Sees}
+	if in.Password != "" {
+		user.Password = &in.Password
 	}
 	if err := s.auth.CheckDisplayName(in.Name, in.DisplayName); err != nil {
 		return err
 	}
-	u, err := add()
+	u, err := addUser(c, s.auth, user)
 	if c.Audit(err) == nil && in.DisplayName != "" {
 		err = s.auth.SetDisplayName(c.Context(), u.Name, in.DisplayName)
 		u.DisplayName = s.auth.UserDisplayName(u.Name)
@@ -302,24 +304,9 @@ func (s *server) keys(c *api.Request) error {
 // device also gets a login name and password.
 func (s *server) createKey(c *api.Request) error {
 	in := c.Input().(*KeyRequest)
-	var expires time.Time
-	if in.ExpiresAt != nil {
-		expires = *in.ExpiresAt
-	}
-	key, secret, err := s.auth.CreateKey(c.Context(), c.Principal().String(), in.Name, in.Role, expires)
+	key, secret, err := addKey(c, s.auth, *in)
 	if err != nil {
 		return err
-	}
-	if in.Sees != nil { // nobody has the secret yet
-		c.SetAuditDetail(string(in.Role) + ": " + in.Sees.String())
-		err := c.ValidateScope(*in.Sees)
-		if err == nil {
-			err = s.auth.SetKeyScope(c.Context(), key.ID, *in.Sees)
-		}
-		if err != nil {
-			return errors.Join(err, s.auth.DeleteKey(c.Context(), key.ID))
-		}
-		key.Sees = in.Sees
 	}
 	out := NewKey{Key: key, Secret: secret}
 	if in.Role == auth.Station || len(in.From) > 0 {

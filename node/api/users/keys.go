@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -32,7 +33,10 @@ func (h handlers) renderKeys(r *api.Request, view ui.Keys) error {
 	slices.Reverse(list)
 	view.Frame, view.StationExtract = r.Frame(menuSection), h.auth.KeyPolicy().StationExtract
 	if view.Roles == nil {
-		view.Roles, view.Periods = roleOptions(auth.Station), lifetimeOptions("")
+		view.Roles, view.Periods = roleOptions(""), lifetimeOptions("")
+	}
+	if view.NewScope, err = h.scopeChoices(r, accessscope.Scope{}); err != nil {
+		return err
 	}
 	_, view.MaxDays = h.policyFields()
 	view.Periods = slices.DeleteFunc(view.Periods, func(o ui.Option) bool {
@@ -44,6 +48,7 @@ func (h handlers) renderKeys(r *api.Request, view ui.Keys) error {
 		until := timeOrZero(k.ExpiresAt)
 		view.List = append(view.List, ui.Key{
 			ID: k.ID, Name: k.Name, Role: string(k.Role), By: h.auth.DisplayName(k.CreatedBy), MadeAt: k.CreatedAt, Until: until, UsedAt: timeOrZero(k.UsedAt),
+			LimitedTo: string(k.LimitedTo), HasOwner: k.Owner != "", Rule: h.ruleFor(auth.ByKey, k.ID),
 			Suspended: k.Suspended, Sees: h.scopeSize(k.Sees), Admin: k.Role == auth.Admin, Old: !until.IsZero() && until.Before(now), Soon: !until.IsZero() && until.Before(now.Add(expiryWarningPeriod)),
 		})
 	}
@@ -78,11 +83,14 @@ func (h handlers) createKey(r *api.Request, form url.Values) (string, error) {
 	if err := forms.CheckKeyIsNew(h.auth, form); err != nil {
 		return "", err
 	}
-	var expires time.Time
+	in := KeyRequest{Name: form.Get("name"), Role: auth.Role(form.Get("role")), Service: form.Has("service")}
 	if n > 0 {
-		expires = time.Now().AddDate(0, 0, n)
+		in.ExpiresAt = new(time.Now().AddDate(0, 0, n))
 	}
-	key, secret, err := h.auth.CreateKey(r.Context(), r.Principal().String(), form.Get("name"), auth.Role(form.Get("role")), expires)
+	if scope := parseScope(form); scope.IsRestricted() {
+		in.Sees = &scope
+	}
+	key, secret, err := addKey(r, h.auth, in)
 	if r.Audit(err) != nil {
 		return "", err
 	}

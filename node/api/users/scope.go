@@ -21,7 +21,8 @@ func (h handlers) scopeRoutes() []api.Route {
 		name, err := r.Param(param)
 		if scope = scope.Clean(); err == nil {
 			r.SetAuditDetail(scope.String())
-			err = r.ValidateScope(scope)
+			_, stored, _ := h.lookUpScope(param, name) // saving reports an unknown user or key
+			err = r.ValidateScope(scope, stored)
 		}
 		switch {
 		case err != nil:
@@ -47,11 +48,16 @@ func (h handlers) scopeRoutes() []api.Route {
 			}},
 			api.Route{Method: "GET", Path: page, Perm: target.perm, Page: true, Summary: "Show an access scope", Handle: func(r *api.Request) error { return show(r, nil, "") }},
 			forms.Form{Path: page, Perm: target.perm, Action: target.action, Summary: summary, Again: show, Do: func(r *api.Request, form url.Values) (string, error) {
-				return target.listPage, set(r, target.param, accessscope.Scope{Types: form["type"], Sources: form["source"]})
+				return target.listPage, set(r, target.param, parseScope(form))
 			}}.Route(),
 		)
 	}
 	return out
+}
+
+// parseScope returns the access scope that is ticked in a form.
+func parseScope(form url.Values) accessscope.Scope {
+	return accessscope.Scope{Types: form["type"], Sources: form["source"]}.Clean()
 }
 
 // scopeSize returns the number of types and sources in an access scope, or 0 if scope is nil.
@@ -105,35 +111,42 @@ func (h handlers) renderScope(r *api.Request, param, listURL string, form url.Va
 		return err
 	}
 	if form != nil {
-		s = accessscope.Scope{Types: form["type"], Sources: form["source"]}
+		s = parseScope(form)
 	}
 	view := ui.ScopeForm{Frame: r.Frame(menuSection), Name: name, Back: listURL, Action: listURL + "/" + url.PathEscape(id) + "/sees", Error: errorMessage, All: !s.IsRestricted()}
-	types, err := h.deps.Types(r.Context())
-	if err != nil {
-		return err
-	}
-	for _, t := range types {
-		view.Types = append(view.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name), Selected: slices.Contains(s.Types, t.Name)})
-	}
-	sources, err := h.deps.SourceOptions()
-	if err != nil {
-		return err
-	}
-	for _, from := range s.Sources { // a removed source stays listed until it is unticked
-		if !slices.ContainsFunc(sources, func(o ui.Option) bool { return o.Value == from }) {
-			sources = append(sources, ui.Option{Value: from, Text: h.auth.DisplayName(from)})
-		}
-	}
 	own := string(auth.ByKey) + ":" + id
 	if param == "user" {
 		own = string(auth.ByPassword) + ":" + id
 	}
-	sources = slices.DeleteFunc(sources, func(o ui.Option) bool { return o.Value == own }) // own uploads are always visible
-	for i := range sources {
-		sources[i].Selected = slices.Contains(s.Sources, sources[i].Value)
+	if view.ScopeChoices, err = h.scopeChoices(r, s); err != nil {
+		return err
 	}
-	view.Sources = sources
+	view.Sources = slices.DeleteFunc(view.Sources, func(o ui.Option) bool { return o.Value == own }) // own uploads are always visible
 	return r.Render(ui.PageSees, view)
+}
+
+// scopeChoices returns the checkboxes of an access scope, in which those of s are ticked. A removed type or source stays
+// listed until it is unticked, because a scope without it could allow all documents.
+func (h handlers) scopeChoices(r *api.Request, s accessscope.Scope) (out ui.ScopeChoices, err error) {
+	types, err := h.deps.Types(r.Context())
+	if err != nil {
+		return out, err
+	}
+	for _, t := range types {
+		out.Types = append(out.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
+	}
+	sources, err := h.deps.SourceOptions()
+	tick := func(options []ui.Option, values []string) []ui.Option {
+		for _, value := range values {
+			if i := slices.IndexFunc(options, func(o ui.Option) bool { return o.Value == value }); i >= 0 {
+				options[i].Selected = true
+			} else if value != "" {
+				options = append(options, ui.Option{Value: value, Text: h.auth.DisplayName(value), Selected: true})
+			}
+		}
+		return options
+	}
+	return ui.ScopeChoices{Types: tick(out.Types, s.Types), Sources: tick(sources, s.Sources)}, err
 }
 
 // SourceOptions returns the choices for restricting access by where a document came from. There is one choice for

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/passkey"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accessscope"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -32,6 +33,8 @@ type Site struct {
 	// record, such as "bucket:scans".
 	Sources  func() []string
 	Passkeys passkey.Keys
+	// FindRule returns a rule of the language models that names a source. It may be nil.
+	FindRule func(source string) (rule string, found bool)
 }
 
 // handlers implements the routes for users, API keys and accounts.
@@ -86,6 +89,9 @@ func (h handlers) renderUsers(r *api.Request, view ui.UserList) error {
 	}
 	view.Frame = r.Frame(menuSection)
 	view.Policy, _ = h.policyFields()
+	if view.NewScope, err = h.scopeChoices(r, accessscope.Scope{}); err != nil {
+		return err
+	}
 	if view.Roles == nil {
 		view.Roles = roleOptions(auth.Reviewer)
 	}
@@ -96,7 +102,7 @@ func (h handlers) renderUsers(r *api.Request, view ui.UserList) error {
 		view.List = append(view.List, ui.UserRow{
 			Name: u.Name, DisplayName: u.DisplayName, Role: string(u.Role), Roles: roleOptions(u.Role), Invited: u.Invited, AddedAt: u.CreatedAt, SeenAt: timeOrZero(u.SeenAt),
 			From: u.From, Second: h.auth.HasTOTP(u.Name) || h.auth.HasPasskey(u.Name), Sees: h.scopeSize(u.Sees), Self: r.Principal().Kind == auth.ByPassword && r.Principal().ID == u.Name,
-			Suspended: u.Suspended, Keys: strings.Join(keyNames[u.Name], ", "),
+			Suspended: u.Suspended, Keys: strings.Join(keyNames[u.Name], ", "), Rule: h.ruleFor(auth.ByPassword, u.Name),
 		})
 	}
 	return r.Render(ui.PagePeople, view)
@@ -120,6 +126,14 @@ func roleOptions(selected auth.Role) []ui.Option {
 	return out
 }
 
+// ruleFor returns a rule of the language models that names a user or key, or "".
+func (h handlers) ruleFor(kind auth.Kind, id string) (rule string) {
+	if h.deps.FindRule != nil {
+		rule, _ = h.deps.FindRule(string(kind) + ":" + id)
+	}
+	return rule
+}
+
 // timeOrZero returns *t, or the zero time if t is nil.
 func timeOrZero(t *time.Time) time.Time {
 	if t == nil {
@@ -136,7 +150,7 @@ func (h handlers) addUser(r *api.Request, form url.Values) (string, error) {
 	if err := h.auth.CheckDisplayName(name, displayName); err != nil {
 		return "", err
 	}
-	u, err := h.auth.AddUser(r.Context(), name, auth.Role(form.Get("role")))
+	u, err := addUser(r, h.auth, auth.LocalUser{Name: name, Role: auth.Role(form.Get("role")), Sees: parseScope(form)})
 	if r.Audit(err) == nil {
 		r.SetAuditSubject(u.Name)
 		err = h.auth.SetDisplayName(r.Context(), u.Name, displayName)

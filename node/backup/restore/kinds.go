@@ -62,11 +62,14 @@ var rules = map[string]rule{
 	auth.KindSessions:                     {policy: nodeOnly},
 	auth.KindSetting + "/session_key":     {policy: nodeOnly}, // would revive sessions that ended after the backup
 	auth.KindSetting + "/setup":           {policy: nodeOnly},
+	auth.KindConfirmation:                 {policy: nodeOnly},
 	auth.KindView:                         {policy: preferBackup},
 
 	kindHold:           {policy: union, label: recovery.KindLegalHold, combine: retention.MergeHolds},
 	"keeping/rules":    {label: "retention", combine: retention.MergeRules},
 	"retention-status": {policy: nodeOnly},
+
+	"configured_folders": {policy: nodeOnly},
 
 	"type":          {policy: preferNewer, label: "document_type", combine: stricterType},
 	"type_change":   {policy: preferBackup},

@@ -178,6 +178,10 @@ func TestRenamedUserKeepsTheAccount(t *testing.T) {
 		return people.UserName("carla") != ""
 	}
 	signIn("carla")
+	_, key, err := people.CreateKey(ctx, "user:carla", "erp", auth.Reader, time.Time{})
+	if err != nil {
+		t.Fatal(err)
+	}
 	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		t.Fatal(err)
@@ -189,7 +193,13 @@ func TestRenamedUserKeepsTheAccount(t *testing.T) {
 	if stays() {
 		t.Error("a user whose name is gone stays signed in")
 	}
+	if _, err := people.CheckKey(key); err == nil {
+		t.Error("the key of that user still works")
+	}
 	signIn("meier")
+	if _, err := people.CheckKey(key); err != nil {
+		t.Errorf("the key after the next sign-in: %v", err)
+	}
 	if !stays() {
 		t.Error("the renamed user is signed out again")
 	}

@@ -30,14 +30,14 @@ const (
 
 // Kind is the connection kind for watched folders.
 var Kind = connect.Named[Folder]{
-	Name: "folders", Summary: "import the files that are saved in a folder", Texts: texts, Apart: true,
+	Name: kindName, Summary: "import the files that are saved in a folder", Texts: texts, Apart: true,
 	Listing: connect.Listing{Group: connect.Inputs, Icon: "folder", Manual: "inputs.md#watched-folders"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "/srv/scans", Form: connect.Text, About: "absolute path of the folder"},
 		{Name: "type", Form: connect.Text, Control: connect.TypeChoice, About: "document type of the files (default: detected)"},
 		{Name: "after", Form: connect.Text, Control: connect.Choice, Choices: []string{afterMove, afterDelete}, About: "move imported files to done/, or delete them (default: move)"},
 	},
-	CheckOnNode: checkOnNode, ExtendPage: addConfiguredFolders,
+	CheckOnNode: checkOnNode, Prepare: rememberPath, ExtendPage: addConfiguredFolders,
 }.Kind()
 
 // Folder holds the settings of a watched folder.
@@ -45,6 +45,8 @@ type Folder struct {
 	Address string `json:"address"`         // absolute path
 	Type    string `json:"type,omitempty"`  // document type; empty: detect it
 	After   string `json:"after,omitempty"` // move or delete; empty: move
+	// FormerPaths lists the paths that the folder had before. Recto sets it.
+	FormerPaths []string `json:"former_paths,omitempty"`
 }
 
 // DisplayAddress returns the folder's path in its shortest form. It implements connect.System.

@@ -1,6 +1,7 @@
 package folders
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -58,5 +59,5 @@ func checkOnNode(site connect.Site, name string, all map[string]Folder) error {
 			return doc.Errorf(doc.Invalid, "%s is already watched: choose another folder", dir)
 		}
 	}
-	return site.CheckType(folder.Type)
+	return cmp.Or(checkPathIsFree(site.State, name, path), site.CheckType(folder.Type))
 }

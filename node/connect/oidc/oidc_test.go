@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"encoding/pem"
+	"errors"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -215,6 +216,26 @@ func TestRecheck(t *testing.T) {
 		s, err := people.LoginExternal(t.Context(), auth.ExternalUser{Name: "carla.meier", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "1"})
 		if err != nil || s.Principal.Name != "carla" || len(people.Views("carla")) != 1 {
 			t.Errorf("%s: back as %q with views %v: %v", name, s.Principal.Name, people.Views("carla"), err)
+		}
+	}
+}
+
+func TestRecheckOutlastsTheSessionOfAKeysOwner(t *testing.T) {
+	t.Parallel()
+	p, state := newFakeProvider(t), settingtest.New()
+	people := auth.New(auth.Config{}, state)
+	ctx, c := p.connect(t, "secret")
+	_, loginErr := people.LoginExternal(ctx, auth.ExternalUser{Name: "carla", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "1"})
+	_, key, keyErr := people.CreateKey(ctx, "user:carla", "erp", auth.Reader, time.Time{})
+	ended := refreshRecord{Refresh: "r", Since: time.Now().AddDate(0, 0, -3)}
+	if err := errors.Join(loginErr, keyErr, refreshRecordOf(state, "sso", "carla").Set(ctx, ended)); err != nil {
+		t.Fatal(err)
+	}
+	for _, isRemoved := range []bool{false, true} {
+		p.set(claims{"preferred_username": "carla", "groups": []string{"accounting"}}, nil, isRemoved)
+		err := c.recheck(ctx, state, people, "sso", auth.User{Name: "carla", Role: auth.Reviewer, From: "oidc:sso"})
+		if _, refusal := people.CheckKey(key); err != nil || (refusal != nil) != isRemoved {
+			t.Errorf("removed at the provider: %t; the key: %v; the recheck: %v", isRemoved, refusal, err)
 		}
 	}
 }

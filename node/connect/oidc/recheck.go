@@ -37,8 +37,8 @@ func refreshRecordOf(state setting.Store, provider, user string) setting.Setting
 	return setting.New[refreshRecord](state, refreshRecordsKind, provider+"/"+user)
 }
 
-// Run implements connect.System. It periodically rechecks signed-in users at the provider and signs out those who
-// are no longer valid.
+// Run implements connect.System. It periodically rechecks the signed-in users and the owners of API keys at the provider,
+// and signs out those who are no longer valid.
 func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	from := kindName + ":" + t.Name()
 	for {
@@ -78,7 +78,9 @@ func (c *client) recheck(ctx context.Context, state setting.Store, people *auth.
 	}
 	ended := time.Since(held.Since) > people.SecurityPolicy().SessionLifetime()
 	if _, identified := people.ExternalLogin(u.Name); ended && (identified || held.Refresh == "") {
-		return nil // not signed in
+		if keys, err := people.KeysOf(u.Name); err != nil || len(keys) == 0 {
+			return err // neither signed in nor the owner of a key
+		}
 	}
 	expel := func() error {
 		if err := people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {

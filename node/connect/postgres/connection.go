@@ -17,7 +17,7 @@ var Kind = connect.Kind{
 	Figures: map[string]string{"behind": "Lag of the PostgreSQL replica, by unit: the number of pending revisions, and the age of the oldest in seconds."},
 	Label:   "unit",
 	Open: func(s connect.Site) connect.Connection {
-		return connection{New(Config{Cluster: s.Cluster.ID(), State: s.State, Types: s.Types, Payments: s.Payments, Logger: s.Logger}), s.Records, s.Pages}
+		return connection{New(Config{Cluster: s.Cluster.ID(), State: s.State, Types: s.Types, Payments: s.Payments, Selectors: s.Selectors, Logger: s.Logger}), s.Records, s.Pages}
 	},
 }
 

@@ -34,7 +34,7 @@ func (s *Sink) syncDeadlines(ctx context.Context) {
 	p.mu.Lock()
 	isWriter := p.isWriter
 	p.mu.Unlock()
-	policy, err := deadline.Settings{State: s.cfg.State, Types: s.cfg.Types}.Policy(ctx)
+	policy, err := deadline.Settings{State: s.cfg.State, Types: s.cfg.Types, Selectors: s.cfg.Selectors}.Policy(ctx)
 	if !isWriter || err != nil {
 		return
 	}

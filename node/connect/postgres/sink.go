@@ -18,6 +18,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -47,6 +48,8 @@ type Config struct {
 	Types    func(context.Context) ([]doc.Type, error)
 	Payments doc.PaymentPolicy
 	Logger   *slog.Logger
+
+	Selectors selector.Catalogue // for the deadlines of inputs
 }
 
 // Name is the name of the sink. It must never change.

@@ -1,6 +1,7 @@
 package webhook
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -74,3 +75,8 @@ func (s *storedSetting) rememberFilter(next doc.WebhookSetting, now time.Time) {
 
 // sendsWithdrawals reports whether the webhook sends the event document.withdrawn. Only an explicit choice disables it.
 func (s storedSetting) sendsWithdrawals() bool { return s.Withdrawals == nil || *s.Withdrawals }
+
+// checkTypes returns Invalid if a filter adds a type to the stored ones that does not exist.
+func (h *Hooks) checkTypes(ctx context.Context, types, stored []string) error {
+	return h.site.Selectors.CheckScope(ctx, accessscope.Scope{Types: types}, accessscope.Scope{Types: stored})
+}

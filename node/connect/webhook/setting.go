@@ -98,7 +98,7 @@ func validateSetting(in doc.WebhookSetting) error {
 
 // Add creates a webhook and returns it with its secret, which cannot be retrieved later.
 func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.Webhook, error) {
-	if err := validateSetting(in); err != nil {
+	if err := cmp.Or(validateSetting(in), h.checkTypes(ctx, in.Types, nil)); err != nil {
 		return doc.Webhook{}, err
 	}
 	if h.settings().At(in.Name).Exists() {
@@ -128,7 +128,7 @@ func (h *Hooks) update(ctx context.Context, in doc.WebhookSetting, by string) er
 	if in.URL, err = outbound.UnmaskURL(in.URL, stored.URL, outbound.MaskWebhookURL); err != nil {
 		return err
 	}
-	if err := validateSetting(in); err != nil {
+	if err := cmp.Or(validateSetting(in), h.checkTypes(ctx, in.Types, stored.Types)); err != nil {
 		return err
 	}
 	return h.settings().Change(ctx, in.Name, func(s *storedSetting) {

@@ -43,7 +43,7 @@ func (s Scope) At(received time.Time) Scope {
 
 // DependsOnTime reports whether the visibility of a document from sender depends on when its file was received.
 func (s Scope) DependsOnTime(sender string) bool {
-	return slices.ContainsFunc(s.periods, func(p period) bool { return p.source == sender })
+	return slices.ContainsFunc(s.periods, func(p period) bool { return doc.IsFromSource(sender, p.source) })
 }
 
 // For returns the scope that applies to the document r. A part counts as received with its container, even if the

@@ -8,6 +8,8 @@ import (
 	"context"
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Scope is an access scope, which defines the documents that a user may see. A document is allowed if its type and
@@ -28,13 +30,7 @@ func (s Scope) IsRestricted() bool { return len(s.Types)+len(s.Sources) > 0 }
 // Allows reports whether the scope allows a document with the given sender and access type; see [TypeOf]. A document
 // without a known type is matched by its sender only.
 func (s Scope) Allows(accessType, sender string) bool {
-	return !s.IsRestricted() || s.hasTypes(accessType) || slices.ContainsFunc(s.Sources, func(source string) bool { return IsFromSource(sender, source) })
-}
-
-// IsFromSource reports whether the sender of a document belongs to source, an entry of Scope.Sources.
-func IsFromSource(sender, source string) bool {
-	rest, ok := strings.CutPrefix(sender, source)
-	return sender != "" && ok && (rest == "" || rest[0] == '/') // a shared key appends the person's name after a slash
+	return !s.IsRestricted() || s.hasTypes(accessType) || slices.ContainsFunc(s.Sources, func(source string) bool { return doc.IsFromSource(sender, source) })
 }
 
 // String returns the scope's types and sources, or "*" if it is unrestricted.

@@ -119,15 +119,19 @@ func (h *reservation) commitCost(micros int64) {
 }
 
 // Scope holds the properties of a request that select its spending limits.
-type Scope struct{ Type, Source, Provider string }
+type Scope struct {
+	Type, Provider string
+	Sources        []doc.DocumentSource
+}
 
 // IsUnder reports whether the spending limit c applies to the request.
 func (s Scope) IsUnder(c doc.SpendingLimit) bool {
-	return (c.Type == "" || c.Type == s.Type) && (c.Source == "" || c.Source == s.Source) && (c.Provider == "" || c.Provider == s.Provider)
+	isSelected := c.IsDead || (c.Type == "" || c.Type == s.Type) && doc.MayBeFrom(s.Sources, c.Source)
+	return isSelected && (c.Provider == "" || c.Provider == s.Provider)
 }
 
 // IsOverall reports whether the spending limit c covers all requests. Nothing is spent without such a limit.
-func IsOverall(c doc.SpendingLimit) bool { return Scope{}.IsUnder(c) }
+func IsOverall(c doc.SpendingLimit) bool { return c.Type == "" && c.Source == "" && c.Provider == "" }
 
 // Reserve sets money aside for one LLM request before it is sent. micros is the amount, in millionths of the
 // currency unit. It counts against every spending limit in caps that applies to the request's scope. If

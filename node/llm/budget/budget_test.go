@@ -147,7 +147,7 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 			if w.r.IntN(3) == 0 {
 				docType = "receipt"
 			}
-			h, err := m.purse.reserve(t.Context(), caps, Scope{Type: docType, Source: "http"}, most)
+			h, err := m.purse.reserve(t.Context(), caps, Scope{Type: docType, Sources: []doc.DocumentSource{{"http"}}}, most)
 			var refused *doc.Error
 			switch {
 			case errors.As(err, &refused) && refused.Detail == doc.DetailCloudCap:
@@ -251,10 +251,10 @@ func TestBudget_RestartDoesNotForgetSpending(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			current := sure{&view{state: cluster.NewState()}}
 			first := start(t, current, today, nil)
-			if _, err := first.Reserve(t.Context(), limits, Scope{Type: "invoice", Source: "http"}, 1000); err != nil {
+			if _, err := first.Reserve(t.Context(), limits, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 1000); err != nil {
 				t.Fatal(err)
 			}
-			_, err := restart(t, current, first.Account()).Reserve(t.Context(), limits, Scope{Type: "invoice", Source: "http"}, 1000)
+			_, err := restart(t, current, first.Account()).Reserve(t.Context(), limits, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 1000)
 			if doc.DetailOf(err) != doc.DetailCloudCap {
 				t.Errorf("a request after the whole limit was spent: got %v, want the limit to be reached", err)
 			}
@@ -275,7 +275,7 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	ask := func(most int64) (answered int64) {
 		for _, p := range purses {
 			for range 10 {
-				settle, err := p.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: most}}, Scope{Type: "invoice", Source: "http"}, 100)
+				settle, err := p.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: most}}, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 100)
 				if doc.DetailOf(err) == doc.DetailCloudCap {
 					break
 				} else if err != nil {

@@ -23,7 +23,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	ask := func(cost int64) {
 		t.Helper()
 		for {
-			settle, err := mine.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}, Scope{Type: "invoice", Source: "http"}, 1000)
+			settle, err := mine.Reserve(t.Context(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 1000)
 			if doc.CodeOf(err) == doc.Unavailable { // the answer was lost on the way
 				here.catchUp(len(w.log))
 				continue
@@ -59,7 +59,7 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 	t.Parallel()
 	state, caps := settingtest.New(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}
 	a, b := New(Config{Member: "a", State: state}), New(Config{Member: "b", State: state})
-	settle, err := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 1000)
+	settle, err := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 1000)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +71,7 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 		t.Errorf("the other node reports %+v, %v", got, err)
 	}
 	for _, micros := range []int64{2_000_000, 1000} { // a later request that fits ends the alert
-		_, refusal := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, micros)
+		_, refusal := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, micros)
 		if got, err := b.LimitUsage(caps); err != nil || got[0].Reached != (micros > 1000) || got[0].Reached != (refusal != nil) {
 			t.Errorf("after reserving %d (%v): %+v, %v", micros, refusal, got, err)
 		}
@@ -101,14 +101,14 @@ func TestReservationsOnlyDelay(t *testing.T) {
 	}
 	wantRefusal := func(when string, node *Budget, isReached bool) {
 		t.Helper()
-		_, refusal := node.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 600)
+		_, refusal := node.Reserve(t.Context(), caps, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 600)
 		usage, err := node.LimitUsage(caps)
 		must(err)
 		if refusal == nil || errors.Is(refusal, ErrReserved) == isReached || usage[0].Reached != isReached {
 			t.Errorf("%s: %v, with %+v", when, refusal, usage)
 		}
 	}
-	settle, err := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 600)
+	settle, err := a.Reserve(t.Context(), caps, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 600)
 	must(err)
 	wantRefusal("behind the node's own request", a, false)
 	wantRefusal("behind another node's request", b, false)
@@ -118,7 +118,7 @@ func TestReservationsOnlyDelay(t *testing.T) {
 
 	settle(100)
 	must(a.ReportSpending(t.Context()))
-	_, err = b.Reserve(t.Context(), caps, Scope{Type: "invoice", Source: "http"}, 900)
+	_, err = b.Reserve(t.Context(), caps, Scope{Type: "invoice", Sources: []doc.DocumentSource{{"http"}}}, 900)
 	must(err)
 	clock = clock.Add(pendingExpiry)
 	wantRefusal("after the death of a node with a request", a, true)

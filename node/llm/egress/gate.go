@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -32,6 +33,8 @@ type Config struct {
 	State  setting.Store
 	Store  blob.Store
 	Usage  Usage // nil: Status reports no spending
+	// Selectors provides the types and sources that rules may name.
+	Selectors selector.Catalogue
 	// Purse enforces the spending limits.
 	Purse   *budget.Budget
 	Silence func() time.Duration         // time since the last contact with the leader
@@ -74,7 +77,7 @@ type Gate struct {
 // Open returns a gate and starts its background work. The gate refuses document data until the settings allow it.
 func Open(cfg Config) *Gate {
 	g := &Gate{
-		cfg: cfg, settings: Settings{cfg.State}, ledger: newLedger(cfg), work: background.New(),
+		cfg: cfg, settings: Settings{cfg.State, cfg.Selectors}, ledger: newLedger(cfg), work: background.New(),
 		active: map[*activeRequest]context.CancelCauseFunc{}, batched: map[uint64]func(int64){},
 	}
 	changed, cancel := cfg.State.Watch(stateKind)
@@ -196,7 +199,7 @@ func (g *Gate) reserveAndLog(ctx context.Context, p permit) (number uint64, comm
 	if err := g.checkNotErased(p.sent.Document); err != nil {
 		return 0, nil, err
 	}
-	scope := budget.Scope{Type: p.sent.Type, Source: p.sent.Source, Provider: p.sent.Provider}
+	scope := budget.Scope{Type: p.sent.Type, Sources: p.sent.AllSources(), Provider: p.sent.Provider}
 	if commit, err = g.cfg.Purse.Reserve(ctx, p.settings.Caps, scope, p.sent.Most.Micros); err != nil {
 		return 0, nil, err
 	}

@@ -125,7 +125,7 @@ func (p permit) checkPolicy() error {
 		return refusalError(doc.DetailCloudPolicy, "the LLM request does not specify its document and fields")
 	}
 	for _, f := range s.Fields {
-		if allowed := p.settings.Policy.For(p.provider.Name).MaxDisclosure(s.Type, f, s.Source); !s.Form.Within(allowed) {
+		if allowed := p.settings.Policy.For(p.provider.Name).MaxDisclosure(s.Type, f, s.AllSources()...); !s.Form.Within(allowed) {
 			return refusalError(doc.DetailCloudPolicy, "for the field %s of %s from %s, the policy allows: %s; the request would send: %s. To change it: recto llm policy", f, s.Type, s.Source, allowed.Name(), s.Form.Name())
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// SetRoute stores route in place of any other route for the same type. It does not check that the type exists.
+// SetRoute stores route in place of any other route for the same type.
 func (g *Gate) SetRoute(ctx context.Context, route doc.ModelRoute) error {
 	_, err := g.settings.Change(ctx, 0, func(s *doc.LLMSettings) error {
 		s.Routes = append(slices.DeleteFunc(s.Routes, func(r doc.ModelRoute) bool { return r.Type == route.Type }), route)
@@ -109,7 +109,7 @@ type Disclosure struct {
 func DisclosureOf(s doc.LLMSettings, p doc.Provider, typeName string) Disclosure {
 	policy := s.Policy.For(p.Name)
 	levelOf := func(docType, field, source string) doc.DisclosureLevel {
-		level := policy.MaxDisclosure(docType, field, source)
+		level := policy.MaxDisclosure(docType, field, doc.DocumentSource{source})
 		if level == doc.CloudImage && (!p.Abilities.Pictures || p.Pictures == nil) {
 			return doc.CloudPage
 		}

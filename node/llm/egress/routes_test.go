@@ -192,7 +192,7 @@ func TestRuleForAllModelsReachesTheOnlyModelInUse(t *testing.T) {
 	s := doc.LLMSettings{Providers: []doc.Provider{{Name: "former", On: true, Standby: true}, {Name: "chosen", On: true}}}
 	s.Policy.Rules = []doc.EgressRule{{Provider: "former", Allow: doc.CloudMasked}, {Provider: "chosen", Allow: doc.CloudMasked}}
 	SetRule(&s, doc.EgressRule{Allow: doc.CloudImage})
-	former, chosen := s.Policy.For("former").MaxDisclosure("", "", ""), s.Policy.For("chosen").MaxDisclosure("", "", "")
+	former, chosen := s.Policy.For("former").MaxDisclosure("", ""), s.Policy.For("chosen").MaxDisclosure("", "")
 	if former != doc.CloudMasked || chosen != doc.CloudImage {
 		t.Errorf("the former model may receive %s, and the chosen one %s", former, chosen)
 	}

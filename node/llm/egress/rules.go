@@ -45,7 +45,7 @@ func divideSharedRule(s *doc.LLMSettings) {
 	var rules []doc.EgressRule
 	for _, p := range s.Providers {
 		if !p.LAN {
-			rules = append(rules, doc.EgressRule{Provider: p.Name, Allow: s.Policy.For(p.Name).MaxDisclosure("", "", "")})
+			rules = append(rules, doc.EgressRule{Provider: p.Name, Allow: s.Policy.For(p.Name).MaxDisclosure("", "")})
 		}
 	}
 	s.Policy.Rules = append(rules, slices.DeleteFunc(slices.Clone(s.Policy.Rules), isForAllDocuments)...)
@@ -54,7 +54,7 @@ func divideSharedRule(s *doc.LLMSettings) {
 // RemoveLimit removes the spending limit with the period, type, source and model of limit.
 func RemoveLimit(s *doc.LLMSettings, limit doc.SpendingLimit) {
 	s.Caps = slices.DeleteFunc(slices.Clone(s.Caps), func(c doc.SpendingLimit) bool {
-		c.Micros = limit.Micros
+		c.Micros, c.IsDead = limit.Micros, limit.IsDead
 		return c == limit
 	})
 }
@@ -62,7 +62,7 @@ func RemoveLimit(s *doc.LLMSettings, limit doc.SpendingLimit) {
 // RemoveDeferral removes the deferral rule with the type, source, priority and model of rule.
 func RemoveDeferral(s *doc.LLMSettings, rule doc.DeferralRule) {
 	s.Wait = slices.DeleteFunc(slices.Clone(s.Wait), func(w doc.DeferralRule) bool {
-		w.From, w.Due = rule.From, rule.Due
+		w.From, w.Due, w.IsDead = rule.From, rule.Due, rule.IsDead
 		return w == rule
 	})
 }

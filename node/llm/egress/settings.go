@@ -1,11 +1,13 @@
 package egress
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/outbound"
 )
@@ -21,10 +23,13 @@ const (
 
 // Settings reads and changes the LLM settings and the emergency stop in the replicated state. It is safe for
 // concurrent use.
-type Settings struct{ state setting.Store }
+type Settings struct {
+	state setting.Store
+	known selector.Catalogue
+}
 
-// NewSettings returns the Settings stored in s.
-func NewSettings(s setting.Store) Settings { return Settings{s} }
+// NewSettings returns the Settings stored in s. They do not check what their rules name.
+func NewSettings(s setting.Store) Settings { return Settings{state: s} }
 
 // defaultSettings returns the initial settings, in which no provider is configured.
 func defaultSettings() doc.LLMSettings {
@@ -45,10 +50,12 @@ func (s Settings) emergencyStop() setting.Setting[doc.EmergencyStop] {
 	return setting.New[doc.EmergencyStop](s.state, stateKind, keyStop)
 }
 
-// Get returns the current settings.
+// Get returns the current settings, in which the dead rules are marked.
 func (s Settings) Get() (doc.LLMSettings, error) {
 	stored, version, err := s.stored().Get()
-	return withRevision(stored, version), err
+	current := withRevision(stored, version)
+	s.markDeadRules(current)
+	return current, err
 }
 
 // withRevision returns the settings that were stored with the given version. Version 0 means that nothing was ever
@@ -82,7 +89,7 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 			return stored, err
 		}
 		for i, r := range current.Policy.Rules { // a level has one stored name
-			current.Policy.Rules[i].Allow = doc.ParseDisclosure(string(r.Allow))
+			current.Policy.Rules[i].Allow, current.Policy.Rules[i].IsDead = doc.ParseDisclosure(string(r.Allow)), false
 		}
 		if err := reconcileModels(before, &current); err != nil {
 			return stored, err
@@ -90,7 +97,7 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 		if len(current.Routes) == 0 {
 			current.Routes = nil
 		}
-		return current, Validate(current)
+		return current, cmp.Or(Validate(current), s.checkNewSelectors(ctx, Selectors(before), current))
 	})
 	if err == nil {
 		current, err = s.Get()

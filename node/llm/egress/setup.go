@@ -21,7 +21,7 @@ func NewProvider(current doc.LLMSettings, setup doc.LLMSetup) (doc.Provider, err
 	}
 	p := presetFor(setup)
 	if i := slices.IndexFunc(current.Providers, func(o doc.Provider) bool {
-		return o.Kind == p.Kind && o.URL == p.URL && o.Model == p.Model && o.LAN == p.LAN
+		return hasSameServer(o, p) && o.Model == p.Model && (setup.Name == "" || o.Name == p.Name)
 	}); i >= 0 {
 		preset := p
 		p = current.Providers[i]
@@ -52,6 +52,23 @@ func NewProvider(current doc.LLMSettings, setup doc.LLMSetup) (doc.Provider, err
 		return p, doc.Errorf(doc.Invalid, "the prices of %s are unknown: enter the prices per million input and output tokens", p.Model)
 	}
 	return p, validateProvider(p)
+}
+
+func hasSameServer(a, b doc.Provider) bool {
+	return a.Kind == b.Kind && a.URL == b.URL && a.LAN == b.LAN
+}
+
+// checkNameIsFree returns Conflict if p, the provider of setup, would replace another model without the user's consent.
+func checkNameIsFree(settings doc.LLMSettings, p doc.Provider, setup doc.LLMSetup) error {
+	other, exists := settings.Provider(p.Name)
+	isSame := hasSameServer(other, p) && (setup.Name == "" || other.Model == p.Model) // a preset's snapshot may change
+	if !exists || isSame || setup.Replace {
+		return nil
+	}
+	taken := doc.Errorf(doc.Conflict, "there is already a model called %s, at %s: give the new model another name, or confirm that it replaces that model",
+		other.Name, other.URL)
+	taken.Detail = doc.DetailNameTaken
+	return taken
 }
 
 // validateSetup returns an Invalid error if a required part of setup is missing.
@@ -101,7 +118,7 @@ func presetFor(setup doc.LLMSetup) doc.Provider {
 		p.Name, p.Model, p.Ends, p.Successor, p.Abilities.Batch = "", model, "", "", false
 	}
 	name := invalidNameCharacters.ReplaceAllString(strings.ToLower(prefix+cmp.Or(p.Name, model)), "-")
-	p.Name = name[:min(len(name), maxNameLength)]
+	p.Name = cmp.Or(setup.Name, name[:min(len(name), maxNameLength)])
 	if address := strings.TrimSpace(setup.URL); address != "" {
 		p.URL = baseURL(p, address)
 	}
@@ -137,6 +154,9 @@ func baseURL(p doc.Provider, address string) string {
 // providers keep their consent, and all other limits and rules stay. Unless a route applies to all types, the other
 // external providers go on standby, so that p takes their place.
 func ApplySetup(settings *doc.LLMSettings, p doc.Provider, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
+	if err := checkNameIsFree(*settings, p, setup); err != nil {
+		return doc.LLMSetupResult{}, err
+	}
 	if settings.MaxPages = cmp.Or(setup.MaxPages, settings.MaxPages); settings.MaxPages == 0 && len(settings.Providers) == 0 {
 		settings.MaxPages = doc.AllPages
 	}

@@ -68,6 +68,7 @@ func (g *Gate) Status() (doc.LLMStatus, error) {
 		return doc.LLMStatus{}, err
 	}
 	out := doc.LLMStatus{Settings: forClient(s), Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
+	out.Warnings = append(out.Warnings, g.settings.deadRuleWarnings(s)...)
 	for _, p := range s.Providers {
 		hasKey := g.apiKey(p) != ""
 		out.Keys[p.Name] = hasKey

@@ -17,6 +17,14 @@ func Access(settings doc.LLMSettings, d Document) (pages, excerpt bool) {
 	return pages, pages || excerpt
 }
 
+// sources returns the deliveries of d.
+func (d Document) sources() []doc.DocumentSource {
+	if d.Sources == nil {
+		return []doc.DocumentSource{d.Record.Source()}
+	}
+	return d.Sources
+}
+
 // IsTypeUncertain reports whether d may be of any type, as far as the policy is concerned. It examines the result
 // before any model's answer, so that no model can loosen the policy.
 func (d Document) IsTypeUncertain() bool {
@@ -38,7 +46,7 @@ func (a *Filler) DisclosesMoreAs(d Document, t doc.Type) bool {
 	if err != nil {
 		return true
 	}
-	d.Type, d.IsTypeGuessed = t, d.IsTypeUncertain()
+	d.Type, d.IsTypeGuessed, d.Sources = t, d.IsTypeUncertain(), own.document.Sources
 	other := &session{Filler: a, document: d, settings: own.settings, out: d.Result}
 	return slices.ContainsFunc(other.providers(), func(p doc.Provider) bool {
 		allowed := own.input(p)

@@ -87,6 +87,8 @@ type Config struct {
 	IsReviewed func(ctx context.Context, typeName string) bool
 	// NeedsReader reports whether an invoice with the given wording needs a reader. If it is nil, none does.
 	NeedsReader func(*doc.Wording) bool
+	// Sources returns the deliveries of a document, for Document.Sources. It may be nil.
+	Sources func(doc.LLMSettings, doc.Record) []doc.DocumentSource
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	// Memory returns what answers, reviews and audits have taught about the layouts of a user's type, or nil. If
@@ -120,6 +122,8 @@ type Document struct {
 	IsTypeGuessed bool
 	// ProposedTypes holds those of a stored document's open boundaries, if Record does not describe that document.
 	ProposedTypes []string
+	// Sources holds the deliveries of the document, if they are known. By default it has only that of Record.
+	Sources []doc.DocumentSource
 	// Update is how the type has been edited since the document finished. Complete sets it.
 	Update *typechange.Change
 
@@ -245,6 +249,9 @@ func (a *Filler) newSession(d Document) (*session, error) {
 	if d.WithoutModel || d.Result.HasWarning(doc.WarnTypeDisabled) { // the policy for generic documents is not that of its real type
 		s.Providers = nil
 	}
+	if d.Sources == nil && a.cfg.Sources != nil {
+		d.Sources = a.cfg.Sources(s, d.Record)
+	}
 	return &session{Filler: a, document: d, settings: s, out: d.Result}, err
 }
 
@@ -345,7 +352,7 @@ func (c *session) input(p doc.Provider) request.Input {
 		Finder: c.finder, Type: d.Type, Detected: d.Detected, Result: c.out, Provider: p, Settings: c.settings,
 		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.isTrial(), Picture: d.Picture, Logger: c.cfg.Logger,
 		IsTypeUncertain: d.IsTypeUncertain() || slices.Contains(proposed, classify.Generic), ProposedTypes: proposed,
-		MethodToCheck: c.methodToCheck(p),
+		MethodToCheck: c.methodToCheck(p), Sources: d.sources(),
 	}
 }
 

@@ -11,15 +11,18 @@ import (
 const timeOfDayLayout = "15:04"
 
 // DeferralWindow returns the period in which the named model's requests for document r are to be sent, if a rule postpones
-// them. rules holds the configured schedules. from is the earliest time to send, and due is the deadline. ok is
+// them. rules holds the configured schedules, and sources the deliveries of r.
+// from is the earliest time to send, and due is the deadline. ok is
 // false if no rule matches or the deadline has passed. If several rules match, the one with the earliest deadline
 // applies.
-func DeferralWindow(rules []doc.DeferralRule, r doc.Record, model string, now time.Time) (from, due time.Time, ok bool) {
+func DeferralWindow(rules []doc.DeferralRule, r doc.Record, sources []doc.DocumentSource, model string, now time.Time) (from, due time.Time, ok bool) {
 	for _, w := range rules {
 		if w.Provider != "" && w.Provider != model {
 			continue
 		}
-		if w.Type != "" && (r.Result == nil || w.Type != r.Result.Type) || w.Source != "" && w.Source != r.Channel || w.Priority != "" && w.Priority != r.Priority {
+		hasType := w.Type == "" || r.Result != nil && w.Type == r.Result.Type
+		isSelected := w.IsDead || hasType && doc.MayBeFrom(sources, w.Source)
+		if !isSelected || w.Priority != "" && w.Priority != r.Priority {
 			continue
 		}
 		begin, err := time.Parse(timeOfDayLayout, w.From)
@@ -84,7 +87,7 @@ func (c *session) deferralWindow(p doc.Provider, now time.Time) (from, due time.
 	}
 	r := c.document.Record
 	r.Result = &c.out
-	return DeferralWindow(c.settings.Wait, r, p.Name, now)
+	return DeferralWindow(c.settings.Wait, r, c.document.sources(), p.Name, now)
 }
 
 // deferralError returns the Unavailable error for a document whose LLM requests are postponed. detail is the

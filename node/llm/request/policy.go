@@ -6,12 +6,13 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/extract/core/layout"
 	"github.com/recto-edge/recto/node/llm/redact"
 )
 
 // kindField is the field name under which a request for the kind alone appears in policy rules and the egress log.
-const kindField = "type"
+const kindField = selector.TypeField
 
 // Allows reports whether the provider may be asked for the named field, if only with an excerpt. It needs no Finder.
 func (in Input) Allows(field string) bool { return doc.CloudText.Within(in.disclosure(field)) }
@@ -72,25 +73,25 @@ func (in Input) disclosure(field string) doc.DisclosureLevel {
 	types := []string{"", in.Type.Name}
 	for _, t := range in.policyTypes() {
 		types = append(types, t.Name)
-		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(t.Name, field, in.Source)})
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(t.Name, field, in.Sources...)})
 	}
 	if in.IsTypeUncertain { // the document may be of a type that no rule names
-		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure("", field, in.Source)})
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure("", field, in.Sources...)})
 	}
 	for _, name := range in.ProposedTypes {
 		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: in.disclosureOfProposed(policy, name)})
 	}
 	for _, rule := range policy.Rules {
-		if in.IsTypeUncertain && !slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {
+		if in.IsTypeUncertain && !slices.Contains(types, rule.Type) && doc.MayBeFrom(in.Sources, rule.Source) {
 			applying.Rules = append(applying.Rules, doc.EgressRule{Allow: rule.Allow}) // any line may show a field of that type
 		}
 		_, isOwn := in.Type.Field(rule.Field)
 		coversField := rule.Field == field || in.Type.Schema != nil && !isOwn && rule.Field != kindField
-		if coversField && slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {
+		if coversField && slices.Contains(types, rule.Type) && doc.MayBeFrom(in.Sources, rule.Source) {
 			applying.Rules = append(applying.Rules, doc.EgressRule{Allow: rule.Allow})
 		}
 	}
-	return applying.MaxDisclosure("", "", "")
+	return applying.MaxDisclosure("", "")
 }
 
 // disclosureOfProposed returns the most that the external provider, which has the given policy, may see of pages that may
@@ -101,11 +102,11 @@ func (in Input) disclosureOfProposed(policy doc.EgressPolicy, typeName string) d
 	if isSet && !slices.Contains(route.Models, in.Provider.Name) || !isSet && in.Provider.Standby {
 		return doc.CloudNever
 	}
-	applying := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: policy.MaxDisclosure(typeName, "", in.Source)}}}
+	applying := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: policy.MaxDisclosure(typeName, "", in.Sources...)}}}
 	for _, rule := range policy.Rules {
-		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(typeName, rule.Field, in.Source)})
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: policy.MaxDisclosure(typeName, rule.Field, in.Sources...)})
 	}
-	return applying.MaxDisclosure("", "", "")
+	return applying.MaxDisclosure("", "")
 }
 
 // acceptsImages reports whether images are available, and the model takes them at a known price.

@@ -76,6 +76,7 @@ type Input struct {
 	// Document, Source, Why, Trial and Step go into doc.EgressRequest.
 	Document    doc.ID
 	Source, Why string
+	Sources     []doc.DocumentSource // the deliveries of the document, for the policy
 	Trial       bool
 	Step        int
 
@@ -245,7 +246,7 @@ func LooseAmounts(t doc.Type, res doc.Result) []doc.LooseAmount {
 func (r *reader) egressRequest() doc.EgressRequest {
 	return doc.EgressRequest{
 		Document: r.Document, Type: r.policyTypes()[0].Name, Source: r.Source, Fields: []string{kindField}, Why: r.Why,
-		Trial: r.Trial, Step: r.Step, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
+		Sources: r.Sources, Trial: r.Trial, Step: r.Step, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
 	}
 }
 

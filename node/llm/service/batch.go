@@ -143,7 +143,7 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 		if err != nil {
 			return err
 		}
-		if _, due, ok := fill.DeferralWindow(settings.Wait, r, b.Provider, now); ok && (b.Due.IsZero() || due.Before(b.Due)) {
+		if _, due, ok := fill.DeferralWindow(settings.Wait, r, s.sourcesOf(settings, r), b.Provider, now); ok && (b.Due.IsZero() || due.Before(b.Due)) {
 			b.Due = due.UTC()
 		}
 		b.Lines = append(b.Lines, doc.BatchLine{Sending: q.Sending, Key: q.Key, Body: body})

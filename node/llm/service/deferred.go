@@ -17,8 +17,8 @@ import (
 
 // runDeferredJob queues the held document r again if its wait is over. Otherwise it returns the delay of its job.
 func (s *Service) runDeferredJob(ctx context.Context, r doc.Record, settings doc.LLMSettings) (time.Duration, error) {
-	now := time.Now()
-	from, due, mayWait := fill.DeferralWindow(settings.Wait, r, deferredModel(settings, r, now), now)
+	now, sources := time.Now(), s.sourcesOf(settings, r)
+	from, due, mayWait := fill.DeferralWindow(settings.Wait, r, sources, deferredModel(settings, r, sources, now), now)
 	if !mayWait || hasLeftRoute(settings, *r.Result) { // also if the provider fails or all requests are stopped
 		return 0, s.requeueDocument(ctx, r, doc.ByModels)
 	}
@@ -43,12 +43,12 @@ func (s *Service) runDeferredJob(ctx context.Context, r doc.Record, settings doc
 
 // deferredModel returns the name of the model for which r is held, or "" if that is unknown. A finished document keeps its
 // earlier result while it awaits an update, so only its deadline shows which model's rule applies.
-func deferredModel(settings doc.LLMSettings, r doc.Record, now time.Time) string {
+func deferredModel(settings doc.LLMSettings, r doc.Record, sources []doc.DocumentSource, now time.Time) string {
 	if name := r.Result.AwaitedProvider(); name != "" || r.Reason.Until == nil {
 		return name
 	}
 	for _, p := range modelsForType(settings, r.Result.Type) {
-		if _, due, ok := fill.DeferralWindow(settings.Wait, r, p.Name, now); ok && due.Equal(*r.Reason.Until) {
+		if _, due, ok := fill.DeferralWindow(settings.Wait, r, sources, p.Name, now); ok && due.Equal(*r.Reason.Until) {
 			return p.Name
 		}
 	}
@@ -65,8 +65,9 @@ func (s *Service) readyForRelease(ctx context.Context, r doc.Record, settings do
 	if !overBudget && !slices.ContainsFunc(modelsForType(settings, r.Result.Type), supportsBatches) {
 		return true, nil
 	}
+	scope := budget.Scope{Type: r.Result.Type, Provider: awaited, Sources: s.sourcesOf(settings, r)}
 	st, err := s.Gate.Status()
-	if err != nil || overBudget && slices.ContainsFunc(st.Caps, func(c doc.SpendingLimitUsage) bool { return c.Reached && limitApplies(c, r, awaited) }) {
+	if err != nil || overBudget && slices.ContainsFunc(st.Caps, func(c doc.SpendingLimitUsage) bool { return c.Reached && scope.IsUnder(c.SpendingLimit) }) {
 		return false, err
 	}
 	requests, err := s.pendingRequests(ctx, r, settings)
@@ -74,13 +75,14 @@ func (s *Service) readyForRelease(ctx context.Context, r doc.Record, settings do
 		return err == nil, err
 	}
 	p, now := requests[0].Provider, time.Now()
-	if from, _, mayWait := fill.DeferralWindow(settings.Wait, r, p.Name, now); !mayWait || now.Before(from) {
+	if from, _, mayWait := fill.DeferralWindow(settings.Wait, r, scope.Sources, p.Name, now); !mayWait || now.Before(from) {
 		return !mayWait, nil // the requests are for another model than before
 	}
+	scope.Provider = p.Name
 	var total int64
 	for _, q := range requests {
 		maxCost, err := s.maxRequestCost(q)
-		if total += maxCost; err != nil || !withinBudget(st.Caps, r, p.Name, total) {
+		if total += maxCost; err != nil || !withinBudget(st.Caps, scope, total) {
 			return false, err
 		}
 	}
@@ -101,14 +103,12 @@ func (s *Service) maxRequestCost(q fill.Request) (int64, error) {
 	return cost.Micros, err
 }
 
-// withinBudget reports whether every spending limit that applies to the document r and the named model has at least micros
+// withinBudget reports whether every spending limit that applies to scope has at least micros
 // (millionths of the currency unit) left.
-func withinBudget(caps []doc.SpendingLimitUsage, r doc.Record, model string, micros int64) bool {
-	return !slices.ContainsFunc(caps, func(c doc.SpendingLimitUsage) bool { return limitApplies(c, r, model) && c.Micros-c.Drawn < micros })
-}
-
-func limitApplies(c doc.SpendingLimitUsage, r doc.Record, model string) bool {
-	return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel) && (c.Provider == "" || c.Provider == model)
+func withinBudget(caps []doc.SpendingLimitUsage, scope budget.Scope, micros int64) bool {
+	return !slices.ContainsFunc(caps, func(c doc.SpendingLimitUsage) bool {
+		return scope.IsUnder(c.SpendingLimit) && c.Micros-c.Drawn < micros
+	})
 }
 
 // supportsBatches reports whether p is an external provider with a batch API.

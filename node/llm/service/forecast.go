@@ -125,7 +125,8 @@ func (s *Service) wouldRequest(ctx context.Context, c doc.LLMSettings, r doc.Rec
 	if err != nil {
 		return false // the type has been deleted
 	}
-	return fill.MayRequest(c, fill.Document{Record: doc.Record{Arrival: r.Arrival}, Type: t, Result: *r.Result}) // as if r were new
+	asNew := fill.Document{Record: doc.Record{Arrival: r.Arrival}, Type: t, Result: *r.Result, Sources: s.sourcesOf(c, r)}
+	return fill.MayRequest(c, asNew)
 }
 
 // costPerRequest estimates the cost of one LLM request, in millionths of the currency unit. It is the average cost

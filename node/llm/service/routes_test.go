@@ -31,8 +31,9 @@ func TestSetupWithRoutes(t *testing.T) {
 func TestRouteOfAMissingTypeHasAWarning(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, llmtest.Config{Key: "secret"})
-	s.cfg.Types = shippedTypes{}
 	s.change(func(c *doc.LLMSettings) { c.Routes = []doc.ModelRoute{{Type: "gone", Models: []string{"far"}}} })
+	s.selectors.Types = shippedTypes{}.List
+	s.start("restarted")
 	routes, err := s.Routes(t.Context())
 	if err != nil || !strings.Contains(strings.Join(routes.Warnings, "\n"), "the type has been deleted") {
 		t.Errorf("got %+v, %v", routes, err)

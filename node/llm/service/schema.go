@@ -37,6 +37,7 @@ func (s *Service) CompleteUnstored(ctx context.Context, d fill.Document) (out pr
 		}
 	}
 	reader, wasRead := fill.AnsweredBy(models, out.Result)
+	d.Sources = s.sourcesOf(settings, d.Record)
 	pages, excerpt := fill.Access(settings, d)
 	switch layout := out.Result.Layout; {
 	case wasRead:

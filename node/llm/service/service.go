@@ -93,6 +93,8 @@ type Config struct {
 	IsNeverReviewed func(ctx context.Context, typeName string) (bool, error)
 	// NeedsReader is fill.Config.NeedsReader.
 	NeedsReader func(*doc.Wording) bool
+	// Sources returns every delivery of a document. If it is nil, only the delivery in its record counts.
+	Sources func(doc.Arrival) []doc.DocumentSource
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	Cluster    pace.Cluster // nil: the rate limits apply to this process alone
@@ -156,7 +158,7 @@ func New(c Config) *Service {
 	s.models.Pacer = pace.New(c.Cluster)
 	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: s.reviews(), Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
-	fillCfg.Memory, fillCfg.MasterData = s.layoutMemory, c.MasterData
+	fillCfg.Memory, fillCfg.MasterData, fillCfg.Sources = s.layoutMemory, c.MasterData, s.sourcesOf
 	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells
 	fillCfg.TypeHistory, fillCfg.IsReviewed, fillCfg.NeedsReader = c.TypeHistory, s.isReviewed, c.NeedsReader
 	s.filler = fill.New(fillCfg)
@@ -173,6 +175,14 @@ func (s *Service) isReviewed(ctx context.Context, typeName string) bool {
 	}
 	isNever, err := s.cfg.IsNeverReviewed(ctx, typeName)
 	return !isNever || err != nil
+}
+
+// sourcesOf returns the deliveries of r, as far as the rules of settings depend on them.
+func (s *Service) sourcesOf(settings doc.LLMSettings, r doc.Record) []doc.DocumentSource {
+	if s.cfg.Sources == nil || !settings.NamesSources() {
+		return []doc.DocumentSource{r.Source()}
+	}
+	return s.cfg.Sources(r.Arrival)
 }
 
 // layoutMemory implements fill.Config.Memory.

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
 	"github.com/recto-edge/recto/node/extract/core/types"
 	"github.com/recto-edge/recto/node/extract/find/fields"
@@ -32,6 +33,8 @@ import (
 
 // site is a member with documents in memory and a stand-in for a provider outside.
 type site struct {
+	selectors selector.Catalogue // takes effect at the next start
+
 	*Service
 	t       *testing.T
 	state   *settingtest.Memory
@@ -80,7 +83,7 @@ func (s *site) start(member string) {
 	quiet := slog.New(slog.DiscardHandler)
 	s.Service = New(Config{
 		Gate: egress.Config{
-			Member: member, Dir: filepath.Join(s.t.TempDir(), "egress"), State: s.state, Secrets: s.state, Store: s.store,
+			Member: member, Dir: filepath.Join(s.t.TempDir(), "egress"), State: s.state, Secrets: s.state, Store: s.store, Selectors: s.selectors,
 			Silence: func() time.Duration { return 0 }, Key: func(string) string { return "" }, Logger: quiet,
 		},
 		Answers: s, Documents: documents{s}, Reader: s, Types: catalogue{}, Learner: learner{}, Logger: quiet,

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -123,7 +124,7 @@ func TestSecondStepWaitsForBudget(t *testing.T) {
 	s.expectEnd(s.advance(r.ID), "second", 1, 1)
 	for model, want := range map[string]bool{"first": false, "second": true} {
 		exhausted := []doc.SpendingLimitUsage{{SpendingLimit: doc.SpendingLimit{Provider: "first"}}}
-		if got := withinBudget(exhausted, r, model, 1); got != want {
+		if got := withinBudget(exhausted, budget.Scope{Type: r.Result.Type, Provider: model}, 1); got != want {
 			t.Errorf("with the first model's limit reached, %s is within its budget: %t", model, got)
 		}
 	}

@@ -33,7 +33,7 @@ func (s *Service) findUnsent(ctx context.Context, settings doc.LLMSettings, r do
 	if err != nil { // the document of a deleted type goes to review
 		return nil
 	}
-	d := fill.Document{Record: r, Type: t, Result: result}
+	d := fill.Document{Record: r, Type: t, Result: result, Sources: s.sourcesOf(settings, r)}
 	if lost := findLostStep(settings, d); lost != nil {
 		return lost
 	}

@@ -88,7 +88,7 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 		}
 		out.Losses = typechange.CountLosses(out.Losses, risks[revision], r)
 		usage.add(r, false)
-		d := fill.Document{Record: r, Type: t, Result: *r.Result}
+		d := fill.Document{Record: r, Type: t, Result: *r.Result, Sources: s.sourcesOf(settings, r)}
 		if typechange.WasFinished(r) {
 			d.Update = typechange.Between(history, r, t)
 		}

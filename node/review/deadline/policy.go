@@ -46,7 +46,7 @@ func (p Policy) DueAt(b doc.DeadlineBasis) time.Time {
 		consider(p.Types[name])
 	}
 	for source, within := range p.Sources {
-		if accessscope.IsFromSource(b.Sender, source) {
+		if doc.IsFromSource(b.Sender, source) {
 			consider(within)
 		}
 	}

@@ -1,12 +1,14 @@
 package deadline
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/selector"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -14,6 +16,8 @@ import (
 type Settings struct {
 	State setting.Store
 	Types func(context.Context) ([]doc.Type, error)
+	// Selectors lets the deadline of a folder follow a change of its path.
+	Selectors selector.Catalogue
 }
 
 // sources returns the setting that holds the deadline of each input, by source.
@@ -54,7 +58,10 @@ func (s Settings) Policy(ctx context.Context) (Policy, error) {
 		p.Types[name], _ = doc.ParseDueWithin(text) // validated when it was saved
 	}
 	for _, d := range all.Sources {
-		p.Sources[d.Source], _ = doc.ParseDueWithin(d.DueWithin)
+		within, _ := doc.ParseDueWithin(d.DueWithin)
+		for _, name := range s.Selectors.NamesOf(d.Source) {
+			p.Sources[name] = min(within, cmp.Or(p.Sources[name], within))
+		}
 	}
 	return p, nil
 }

@@ -46,6 +46,11 @@ func (l *Log) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Rece
 		}
 		l.trackArrival(first.Arrival)
 	}
+	if receipt.Duplicate && (err != nil || first.Sender != d.Sender || first.Channel != d.Channel) {
+		if err := l.storeLaterDelivery(ctx, receipt.ID, d); err != nil {
+			return doc.Receipt{}, err
+		}
+	}
 	if err == nil || !receipt.Duplicate {
 		confirmReference(&receipt, d, first.Arrival)
 	}

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"strings"
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/auth"
@@ -103,7 +102,7 @@ func (p *Pool) Serve() {
 // requireWorkerKey wraps h so that it rejects requests without a worker's API key.
 func (p *Pool) requireWorkerKey(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		secret, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+		secret, _ := auth.CutScheme(r.Header.Get("Authorization"), "Bearer")
 		caller, err := p.cfg.Auth.CheckKey(secret)
 		if err == nil && !caller.May(auth.Work) {
 			err = doc.Errorf(doc.Forbidden, "this is not a worker API key")

@@ -51,6 +51,7 @@ schemas:
       display_name: Full name, shown in the web interface.
       password: Initial password. If omitted, the user chooses one through a one-time link.
       role: Role, which determines the permissions.
+      sees: "Access scope. Default: all documents."
   users.UserChange:
     description: Changes to a user. Omitted properties are unchanged.
     properties:
@@ -66,7 +67,8 @@ schemas:
     description: A new API key.
     properties:
       name: Display name.
-      role: Role, which determines the permissions.
+      role: Role, which determines the permissions. It has no default.
+      service: True for a key without an owner. It cannot have the role admin, and a key that has an owner cannot create it.
       expires_at: "Time at which the key expires. Default: never. The security policy may set an earlier time, which the response shows."
       from: "For a scan station: IP addresses from which it may send mail without a password."
       sees: "Access scope. Default: all documents."
@@ -147,8 +149,10 @@ schemas:
       role: Role, which determines the permissions.
       created_at: Time of creation.
       created_by: Who created the key.
-      owner: User who created the key, directly or through other keys. Absent if the key goes back to a node's command line.
-      suspended: True if the key is refused because its owner is suspended.
+      owner: User whose present rights limit the key. Absent for a device, a service key, and a key that goes back to a node's command line.
+      service: True for the key of a device or service, which has no owner.
+      limited_to: Role in which the key acts, if its owner lacks permissions of the key's own role.
+      suspended: True if the key is refused, because its owner is suspended, is not confirmed by the identity provider, or has none of its rights.
       expires_at: Time at which the key expires. Absent if it never does.
       used_at: Time of the last use, accurate to a few minutes. Absent if it was never used.
       sees: Access scope. Absent if the key sees all documents.

@@ -401,6 +401,7 @@ schemas:
       address: Absolute path. In a cluster, the same share must be mounted there on every node.
       type: Document type of the files. By default it is detected.
       after: "What happens to an imported file: move (to the subfolder done) or delete. Default: move."
+      former_paths: Paths that the folder had before. Scopes and rules that name one of them follow the folder. Ignored in requests.
   backups.Schedule:
     description: The settings of a daily backup.
     properties:

@@ -106,6 +106,8 @@ schemas:
       url: Address of the API. Required, except for OpenAI.
       model: "Model name; for Azure, the deployment name. Required for a compatible server. Default: gpt-6-luna."
       lan: True for a compatible server in your own network.
+      name: "The model's name in routes and rules. Default: derived from provider and model."
+      replace: True to replace another model of that name. Otherwise such a setup is refused with 409.
       key: API key. If it is absent, the key that is stored for this address is kept.
       prices: Prices. Required for an external model that has no preset.
       monthly_limit: "Monthly spending limit in millionths of the configured currency. Default: the current limit."
@@ -198,7 +200,7 @@ schemas:
     properties:
       type: Document type. Empty matches all.
       field: Field name. Empty matches all.
-      source: Channel, such as http or folder. Empty matches all.
+      source: A source such as bucket:scans or key:4k2m, or a channel such as http. Empty matches all.
       provider: Name of the only model to which the rule applies. Absent for all external models.
       allow: "Disclosure level. Responses have the code in brackets, and requests may have either: never, redacted-excerpt (text), redacted-crops (crop), redacted (masked), unredacted (page) or images (image)."
   doc.SpendingLimit:
@@ -206,14 +208,14 @@ schemas:
     properties:
       per: "Period: day or month, in UTC."
       type: Document type. Empty matches all.
-      source: Channel. Empty matches all.
+      source: Source or channel, as in a policy rule. Empty matches all.
       provider: Name of the only model whose requests count. Absent for all models.
       micros: Limit in millionths of the configured currency.
   doc.DeferralRule:
     description: A daily time window to which the LLM requests of matching documents are deferred.
     properties:
       type: Document type. Empty matches all.
-      source: Channel. Empty matches all.
+      source: Source or channel, as in a policy rule. Empty matches all.
       priority: Priority with which the document was submitted. Absent matches all.
       provider: Name of the only model whose requests are deferred. Absent for all models.
       from: Start of the window in local time, such as 20:00.
