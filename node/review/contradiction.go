@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/core/totals"
 	"github.com/recto-edge/recto/node/extract/core/value"
 	"github.com/recto-edge/recto/node/extract/find/fields"
+	"github.com/recto-edge/recto/node/result/booking"
 	"github.com/recto-edge/recto/node/result/derive"
 	"github.com/recto-edge/recto/node/review/decision"
 )
@@ -31,6 +32,7 @@ func (s *Service) warnAboutContradictions(ctx context.Context, t doc.Type, words
 		}
 	}
 	check := entryCheck{extracted: extracted, entered: after, Baseline: fields.Baseline{Type: t, Fields: extracted.Fields, Pages: words.Pages}}
+	check.isAccountAsked = before.HasReason(doc.ReasonNewAccount) || before.HasReason(doc.ReasonExpiredAccount) || before.HasReason(doc.ReasonRejectedAccount)
 	if s.Companies != nil {
 		check.MasterData = masterdata.New(s.Companies(), nil)
 	}
@@ -99,6 +101,9 @@ func keepContradictions(before *doc.Result, next *doc.Record) {
 type entryCheck struct {
 	fields.Baseline
 	extracted, entered *doc.Result
+	// isAccountAsked means that the reviewer is asked about the printed account. Another unknown account raises that
+	// question again.
+	isAccountAsked bool
 }
 
 // checkPaymentField refines c and shown, the outcome of Baseline.Check for an amount, the currency or an account. A value
@@ -114,7 +119,8 @@ func (e entryCheck) checkPaymentField(spec doc.FieldSpec, c fields.Contradiction
 			return fields.OwnCompany, company
 		}
 		old = payment.AccountField(e.extracted)
-		isContradicted, shown = e.contradictsAccount(f, old), old.Value
+		isContradicted, shown = !e.isAccountAsked && e.contradictsAccount(f, old), old.Value
+	case e.followsFromDeductions(f, old):
 	case c != fields.Uncontradicted:
 		isContradicted = !isPrinted(f) || e.isOtherAmount(f)
 	default:
@@ -143,6 +149,17 @@ func (e entryCheck) isOtherAmount(f doc.Field) bool {
 	return slices.ContainsFunc(e.extracted.Fields, func(other doc.Field) bool {
 		return other.Name != f.Name && hasValue(other) && accept.IsConfirmedByPage(other) || slices.ContainsFunc(slices.Concat(other.Rows...), hasValue)
 	})
+}
+
+// followsFromDeductions reports whether f is an amount due that the entered deductions explain, on an invoice whose
+// extracted amount due, old, only repeats the total. The page then contradicts no deduction.
+func (e entryCheck) followsFromDeductions(f, old doc.Field) bool {
+	total := e.extracted.Facts().Gross
+	if f.Name != totals.FieldDue || old.Value != total || e.entered.Facts().Gross != total {
+		return false
+	}
+	b := booking.Of(booking.NewInvoice(e.entered))
+	return b.Problem == "" && b.Unexplained == 0 && b.Due() < b.Total
 }
 
 // exceedsTotal reports whether f is a total or an amount due that is on no page, and exceeds both the printed total and
