@@ -77,6 +77,7 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 	if err != nil {
 		return out, err
 	}
+	out.Result.Wording = read.Wording // which also accounts for a covering email
 	if out.Result = accessscope.WithoutFormerText(out.Result); req.MayRead {
 		out.Result = n.formerResolver().ResolveResult(ctx, out.Result)
 	}

@@ -41,7 +41,11 @@ func (u *upgradeRun) approve(ctx context.Context, r doc.Record, fields map[strin
 			return fmt.Errorf("check the payment of %s: %w", r.Name, err)
 		}
 	}
-	approved, err := u.r.client(u.c.Members()[0]).Review(ctx, r.ID, doc.Correction{Approve: true, Fields: fields})
+	node := u.r.client(u.c.Members()[0])
+	approved, err := node.Review(ctx, r.ID, doc.Correction{Approve: true, Fields: fields})
+	if err == nil && approved.HasReason(doc.ReasonContradictedEntry) { // the page misprints the total
+		approved, err = node.Review(ctx, r.ID, doc.Correction{Approve: true, Acknowledge: []doc.ReasonCode{doc.ReasonContradictedEntry}})
+	}
 	if err != nil {
 		return fmt.Errorf("approve %s: %w", r.Name, err)
 	}

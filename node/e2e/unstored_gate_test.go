@@ -37,6 +37,7 @@ func TestUnstoredInvoicePassesTheGateOfUploads(t *testing.T) {
 		"changed account":  {testInvoice{number: "KW-7004", iban: germanIBAN(67), net: 400}.pdf(), doc.ReasonNewAccount},
 		"fraud":            {stranger.pdf(), doc.ReasonRejectedAccount},
 		"blocked supplier": {testInvoice{number: "H-1", seller: secretWord + " Handel AG", vatID: "DE811907980", iban: germanIBAN(2)}.pdf(), doc.ReasonBlockedSupplier},
+		"covering e-mail":  {mailWith("Our courier has collected everything", next.pdf()), doc.ReasonUnreadWording},
 		"unread wording":   {pdfOfPages(next.page() + "BT /F 11 Tf 72 300 Td (Unser Kurier hat alles beim Pfoertner eingesammelt.) Tj ET\n"), doc.ReasonUnreadWording},
 	} {
 		got, err := s.admin.ExtractShort(t.Context(), bytes.NewReader(c.file), int64(len(c.file)), "")

@@ -65,6 +65,12 @@ func TestWrongCorrectionDoesNotSpread(t *testing.T) {
 				}
 				s.must(s.key("reviewer", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true}`)
 			}
+			if name == "swapped" || name == "currency" {
+				if first = s.processed(first.ID); !first.HasReason(doc.ReasonContradictedEntry) {
+					t.Errorf("the corrected invoice is %s for %v, want a finding", first.State, first.ReviewReasons)
+				}
+				s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true,"acknowledge":["contradicted_entry"]}`)
+			}
 			if first = s.processed(first.ID); first.State != doc.StateDone || !warnsAboutCorrection(first) {
 				t.Errorf("the corrected invoice is %s with warnings %v; want done with a warning", first.State, first.Result.Warnings)
 			}

@@ -206,6 +206,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		}
 	}
 	holdNotice(&out.Result)
+	markMergedUnread(&out.Result)
 	var all []FileResult
 	whole := out.Result.Split == nil && out.Result.Pages > 0
 	if len(out.Parts) == 0 || whole || out.Result.Route == doc.RouteReview {
@@ -220,7 +221,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 	}
 	in.Whole, in.IsPart = false, out.Result.Split != nil
 	for _, p := range out.Parts {
-		all = append(all, r.part(ctx, in, name, p, o, depth+1)...)
+		all = append(all, withUnreadEmail(p.CoveringText, r.part(ctx, in, name, p, o, depth+1))...)
 	}
 	return all
 }

@@ -44,3 +44,27 @@ func (f FileResult) Outcome(t doc.Type, needsModel bool) (out Outcome) {
 	out.Short.Name = f.File
 	return out
 }
+
+// withUnreadEmail marks the wording of results as unread if they were attached to an email with the given text. Any
+// sentence of an email can change what to pay, and only the email of a stored invoice gets a reader.
+func withUnreadEmail(coveringText string, results []FileResult) []FileResult {
+	for _, f := range results {
+		if coveringText != "" && f.Result != nil {
+			markUnread(f.Result)
+		}
+	}
+	return results
+}
+
+// markMergedUnread is withUnreadEmail for an email that was read as one invoice together with its attachments.
+func markMergedUnread(r *doc.Result) {
+	if r.HasWarning(doc.WarnPartsMerged) {
+		markUnread(r)
+	}
+}
+
+func markUnread(r *doc.Result) {
+	if r.Wording != nil {
+		r.Wording = &doc.Wording{Status: doc.WordingUnread, Cause: doc.WordingNotCompared, Lines: r.Wording.Lines, Method: r.Wording.Method}
+	}
+}

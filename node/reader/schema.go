@@ -64,6 +64,7 @@ func (r *Reader) readWithSchema(ctx context.Context, in extract.Input, o FileOpt
 		out.Result = o.Complete(ctx, d)
 	}
 	holdNotice(&out.Result)
+	markMergedUnread(&out.Result)
 	if o.Words {
 		res.Reading = &out.Reading
 	}
@@ -88,7 +89,7 @@ func (r *Reader) readPartsWithSchema(ctx context.Context, in extract.Input, cont
 			continue
 		}
 		part.R, part.Size, part.RefuseText = bytes.NewReader(content), int64(len(content)), true
-		all = append(all, r.readWithSchema(ctx, part, o, single, depth+1)...)
+		all = append(all, withUnreadEmail(p.CoveringText, r.readWithSchema(ctx, part, o, single, depth+1))...)
 	}
 	return all
 }

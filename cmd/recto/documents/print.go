@@ -89,7 +89,7 @@ func printFilePayment(w io.Writer, r doc.Record) {
 	}
 	printInstruction(w, "proposed, not payable yet", &proposal)
 	if why == booking.Unread {
-		terminal.Fprintf(w, "    Nobody has read the wording, which could change what to pay. Upload the invoice to a node, or add --llm.\n")
+		terminal.Fprintf(w, "    Nobody has read the wording, which could change what to pay. Upload the invoice to a node, or let a model read it with --llm.\n")
 	}
 }
 

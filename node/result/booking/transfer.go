@@ -17,7 +17,7 @@ func (b Booking) HasOtherAmount() bool {
 }
 
 // HasOtherPayee reports whether the invoice r may have to be paid to another account than the supplier's usual one: a
-// reviewer was asked about its account, the account is in question, or the invoice is owed to a factor.
+// reviewer was asked about a changed account, the account is in question, or the invoice is owed to a factor.
 func HasOtherPayee(r doc.Record) bool {
 	if r.Result == nil || r.Result.Facts().Credit {
 		return false
