@@ -158,4 +158,11 @@ func TestContradictedCorrectionInTheBrowser(t *testing.T) {
 	}
 	b.do("the document warns", chromedp.Click(chromedp.CSS(`[data-contradictions] a`)), chromedp.WaitVisible(chromedp.CSS(`[data-contradiction]`)))
 	b.shot("contradiction-document")
+	if r = s.processed(r.ID); !r.HasReason(doc.ReasonContradictedEntry) {
+		t.Fatalf("the invoice is %s for %v", r.State, r.ReviewReasons)
+	}
+	b.do("acknowledge the entry", chromedp.Click(chromedp.CSS(`[name=acknowledge][value=contradicted_entry]`)))
+	b.shot("contradiction-acknowledged")
+	b.do("approve", chromedp.Click(chromedp.CSS(`[data-approve]`)))
+	s.site.Until("the invoice is done", func(context.Context) bool { return s.processed(r.ID).State == doc.StateDone })
 }

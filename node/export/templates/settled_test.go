@@ -44,6 +44,7 @@ func TestOnlyABillToPayInFullToTheUsualAccountIsOpen(t *testing.T) {
 	}{
 		"part-paid":     {invoice("a", "paid_total=20.00", "due_total=100.00"), amountDueSource},
 		"withheld tax":  {invoice("a", "withholding_total=15.00"), amountDueSource},
+		"other payee":   {invoice("a", "payee_name=Fattore S.p.A."), accountSource},
 		"other account": {otherAccount, accountSource},
 	} {
 		shown := xero

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/core/lookup"
+	"github.com/recto-edge/recto/node/extract/core/masterdata"
 	"github.com/recto-edge/recto/node/extract/core/payment"
 )
 
@@ -23,5 +25,7 @@ func HasOtherPayee(r doc.Record) bool {
 		return false
 	}
 	isChanged := r.Paid != nil && (!r.Paid.First || r.Paid.Answer != doc.AccountRight)
-	return isChanged || slices.Contains(payment.Of(r.Result).Unverified, payment.MemberAccount) || payment.Judge(r.Result).HasOtherPayee
+	payee := lookup.FieldOrZero(r.Result.Fields, "payee_name").Value
+	isAssigned := payee != "" && !masterdata.RelatedNames(payee, r.Result.Facts().Vendor)
+	return isChanged || isAssigned || slices.Contains(payment.Of(r.Result).Unverified, payment.MemberAccount) || payment.Judge(r.Result).HasOtherPayee
 }
