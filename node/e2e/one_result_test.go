@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"fmt"
 	"net/http"
 	"os"
 	"strings"
@@ -16,6 +17,13 @@ func TestOneResult_Cases(t *testing.T) {
 	plain := textInvoice("Pellam Outdoor Ltd", "Invoice", "GBP ", "", 30, 0)
 	debit := textInvoice("Tarnwick Glazing Ltd", "Invoice", "GBP ", "This invoice will be collected by direct debit.", 36, 0)
 	s := startResultSite(t)
+	s.command("", "suppliers", "payments", "on")
+	for i, first := range []string{
+		textInvoice("Pellam Outdoor Ltd", "Invoice", "GBP ", "", 29, 0),
+		textInvoice("Tarnwick Glazing Ltd", "Invoice", "GBP ", "This invoice will be collected by direct debit.", 35, 0),
+	} {
+		s.command("", "review", s.put(fmt.Sprint("first", i, ".txt"), first, "").text("id"), "--approve")
+	}
 
 	for route, got := range map[string]plainJSON{
 		"/extract with a type": s.extract(debit, "invoice", ""), "/extract without a type": s.extract(debit, "", ""), "an upload": s.put("debit.txt", debit, ""),
@@ -42,7 +50,8 @@ func TestOneResult_Cases(t *testing.T) {
 	}
 	path := s.write("plain.txt", plain)
 	for _, args := range [][]string{{"extract", "--short", path}, {"submit", "--wait", "--short", path}} {
-		if got := s.runJSON(args...); got.text("verdict") != "accepted" || got.text("payment", "amount") != "420.00" || got["fields"] != nil || got["result"] != nil {
+		amount := map[string]string{"submit": "420.00"}[args[0]] // without a node, nobody has read the wording
+		if got := s.runJSON(args...); got.text("verdict") != "accepted" || got.text("payment", "amount") != amount || got["fields"] != nil || got["result"] != nil {
 			t.Errorf("recto %v prints %v", args, got)
 		}
 	}
@@ -84,7 +93,7 @@ func TestOneResult_Cases(t *testing.T) {
 	scoped, device := s, s
 	scoped.key = s.runJSON("keys", "add", "scoped", "--role", "integration", "--types", "invoice", "--json").text("secret")
 	device.key = s.runJSON("keys", "add", "device", "--role", "station", "--json").text("secret")
-	if got := scoped.extract(plain, "", ""); got.text("verdict") != "accepted" {
+	if got := scoped.extract(textInvoice("Pellam Outdoor Ltd", "Invoice", "GBP ", "", 31, 0), "", ""); got.text("verdict") != "accepted" {
 		t.Errorf("a type within the scope gives %v", got)
 	}
 	if got := scoped.extract(form, "", ""); got.text("error", "code") != "forbidden" || len(got) != 1 {

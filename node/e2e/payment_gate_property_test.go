@@ -171,7 +171,7 @@ func (r *gateRun) finish(d *resultDocument) {
 		raw, err := json.Marshal(d.latest["review_reasons"])
 		r.must(err)
 		r.must(json.Unmarshal(raw, &reasons))
-		action := gateAction{"/review", `{"approve":true,"acknowledge":["cancelled","duplicate"]}`}
+		action := gateAction{"/review", `{"approve":true,"acknowledge":["cancelled","duplicate","contradicted_entry"]}`}
 		for _, reason := range reasons {
 			if reason.Field == "payment_method" {
 				action.body = `{"approve":true,"fields":{"payment_method":"transfer"}}`

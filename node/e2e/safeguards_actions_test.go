@@ -124,7 +124,12 @@ func (p *paymentRun) enterAmounts(d *trackedDocument, c *doc.Correction) amounts
 		entered = d.amounts
 		entered.prepaid = 5000 - entered.prepaid // enters a prepayment, or deletes it
 	}
-	c.Fields = map[string]*string{}
+	c.Fields, c.Acknowledge = map[string]*string{}, []doc.ReasonCode{doc.ReasonContradictedEntry} // the page has other totals
+	for _, reason := range d.opened.ReviewReasons {
+		if c.Approve {
+			c.Acknowledge = append(c.Acknowledge, reason.Code)
+		}
+	}
 	for name, cents := range entered.byField() {
 		if cents != d.amounts.byField()[name] {
 			if c.Fields[name] = nil; cents != 0 {

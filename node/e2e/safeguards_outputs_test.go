@@ -21,6 +21,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // This file reads the amounts of a finished invoice from every output of a node.
@@ -57,7 +58,11 @@ func (p *paymentRun) outputsOf(d *trackedDocument) []output {
 	}
 	template := func(parse rowParser, name string) func() ([]outputRow, error) {
 		return func() ([]outputRow, error) {
-			return parse.read(p.admin.ExportWithTemplate(ctx, doc.Export{Query: query}, name, true))
+			request := doc.Export{Query: query}
+			if name != "default" && (a.due() != a.gross || booking.HasOtherPayee(d.record)) {
+				request.Bills = doc.BillsManual
+			}
+			return parse.read(p.admin.ExportWithTemplate(ctx, request, name, true))
 		}
 	}
 	settings := doc.Datev{Consultant: 1001, Client: 1, Year: "2026-01-01", Expense: "4930", Skip: true,

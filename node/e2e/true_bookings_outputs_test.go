@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/invoicetest"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // This file compares the outputs of a generated invoice with its true booking.
@@ -114,6 +115,8 @@ func (p trueBookingRun) accountingOutputs(v *generatedInvoice) []accountingOutpu
 			selection := request
 			if name != "default" && v.instruction().Method != doc.PayByTransfer {
 				selection.Bills = doc.BillsSettled
+			} else if name != "default" && (v.Due() != v.Gross() || booking.HasOtherPayee(v.record)) {
+				selection.Bills = doc.BillsManual
 			}
 			return parse.read(p.admin.ExportWithTemplate(ctx, selection, name, false))
 		}}

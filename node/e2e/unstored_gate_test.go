@@ -172,3 +172,19 @@ func TestAccountingFilesKeepThePaymentInstruction(t *testing.T) {
 		t.Errorf("with all, the DATEV file is\n%s", all)
 	}
 }
+
+func TestContradictingEntryReturnsToTheReviewScreen(t *testing.T) {
+	t.Parallel()
+	c := openReviewScreen(t, "reviewer")
+	r := c.site.upload("1.pdf", testInvoice{number: "KW-7301"}.pdf())
+	c.open("/documents/", r.ID)
+	c.enter("currency", "USD")
+	c.approveAnyway()
+	c.stored(r.ID, "the entry is questioned", func(r doc.Record) bool { return r.HasReason(doc.ReasonContradictedEntry) })
+	c.shows(`[data-finding=currency]`, "The entered value USD contradicts the page")
+	c.shot("contradicted-entry")
+	c.approveAnyway()
+	if r = c.stored(r.ID, "the invoice is done", isDone); r.Result.Payment.Currency != "USD" {
+		t.Errorf("the invoice has %+v", r.Result.Payment)
+	}
+}

@@ -65,12 +65,6 @@ func TestWrongCorrectionDoesNotSpread(t *testing.T) {
 				}
 				s.must(s.key("reviewer", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true}`)
 			}
-			if name == "swapped" || name == "currency" {
-				if first = s.processed(first.ID); !first.HasReason(doc.ReasonContradictedEntry) {
-					t.Errorf("the corrected invoice is %s for %v, want a finding", first.State, first.ReviewReasons)
-				}
-				s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true,"acknowledge":["contradicted_entry"]}`)
-			}
 			if first = s.processed(first.ID); first.State != doc.StateDone || !warnsAboutCorrection(first) {
 				t.Errorf("the corrected invoice is %s with warnings %v; want done with a warning", first.State, first.Result.Warnings)
 			}
@@ -158,11 +152,4 @@ func TestContradictedCorrectionInTheBrowser(t *testing.T) {
 	}
 	b.do("the document warns", chromedp.Click(chromedp.CSS(`[data-contradictions] a`)), chromedp.WaitVisible(chromedp.CSS(`[data-contradiction]`)))
 	b.shot("contradiction-document")
-	if r = s.processed(r.ID); !r.HasReason(doc.ReasonContradictedEntry) {
-		t.Fatalf("the invoice is %s for %v", r.State, r.ReviewReasons)
-	}
-	b.do("acknowledge the entry", chromedp.Click(chromedp.CSS(`[name=acknowledge][value=contradicted_entry]`)))
-	b.shot("contradiction-acknowledged")
-	b.do("approve", chromedp.Click(chromedp.CSS(`[data-approve]`)))
-	s.site.Until("the invoice is done", func(context.Context) bool { return s.processed(r.ID).State == doc.StateDone })
 }
