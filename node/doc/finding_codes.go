@@ -185,6 +185,7 @@ const (
 	HoldUnclearKind        HoldCode = "unclear_kind"
 	HoldUnconfirmedAccount HoldCode = "unconfirmed_account"
 	HoldUnmatched          HoldCode = "unmatched_notice"
+	HoldUnreadEmail        HoldCode = "unread_email"
 	HoldUnreadWording      HoldCode = "unread_wording"
 	HoldUnreliablePage     HoldCode = "unreliable_page"
 	HoldUnspecified        HoldCode = "unspecified"

@@ -40,6 +40,9 @@ var reviewFindings = []finding{
 			summary: "Nobody had read the wording of the invoice."},
 		note: "`result.wording` has the [wording](payment.md#unread-wording) of a payable invoice."},
 
+	{code: "unread_email", payment: true, hold: &holdSpec{reason: ReasonWarning, clearedBy: byApproval,
+		sentence: "This email repeats an invoice with new text. Check whether it changes the payment."}},
+
 	{code: "rule_failed",
 		hold: &holdSpec{derived: true, answer: areRulesOverruled,
 			sentence: "The document fails a rule of its type. Correct the values, or overrule the rule with a reason."},

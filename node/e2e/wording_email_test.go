@@ -105,7 +105,9 @@ func TestWording_EmailWithKnownInvoice(t *testing.T) {
 	send("See the leaflet.", leaflet, doc.StateDone)
 	send(nettedNote, leaflet, doc.StateDone)
 
+	unread := send(nettedNote+" Again.", finished, doc.StateReview)
 	succeed(t, site.next().SetPaymentSettings(t.Context(), doc.PaymentSettings{}))
+	s.awaitRecord(unread.ID, "the waiting email is released", isDone)
 	send(nettedNote, finished, doc.StateDone)
 }
 

@@ -21,7 +21,7 @@ const (
 // holdForKnownPart adds a hold to result if the container rec has brought the stored document id again, as the named part
 // with the given covering text, and that text needs a reader.
 func (w *Worker) holdForKnownPart(ctx context.Context, rec doc.Record, id doc.ID, name, text string, result *doc.Result) error {
-	seen, hold := map[doc.ID]bool{}, doc.ReviewHold{Code: doc.HoldNotPayable}
+	seen, hold := map[doc.ID]bool{}, doc.ReviewHold{Code: doc.HoldUnreadEmail}
 	for queue := []doc.ID{id}; len(queue) > 0 && text != ""; queue = queue[1:] {
 		known, _, err := w.cfg.Log.Latest(ctx, queue[0])
 		if err != nil && doc.CodeOf(err) != doc.NotFound {
@@ -46,7 +46,7 @@ func (w *Worker) holdForKnownPart(ctx context.Context, rec doc.Record, id doc.ID
 		}
 		if hold.Documents = append(hold.Documents, queue[0]); hold.Text == "" {
 			quote := []rune(strings.Join(lines, " "))
-			if len(quote) > maxRepeatedQuote && result.HasHold(doc.HoldNotPayable) {
+			if len(quote) > maxRepeatedQuote && result.HasHold(doc.HoldUnreadEmail) {
 				quote = append(quote[:maxRepeatedQuote], '…')
 			}
 			hold.Text = fmt.Sprintf(unreadEmailFormat, name, string(quote))
