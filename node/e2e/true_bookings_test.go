@@ -176,7 +176,11 @@ func (p trueBookingRun) reduce(v *generatedInvoice) error {
 	if v.record.State != doc.StateDone {
 		return errors.New("the invoice cannot be reopened, because it has not finished")
 	}
-	p.node.ask(http.MethodPost, "/api/v1/documents/"+string(v.record.ID)+"/reopen", "{}", http.StatusOK, nil)
+	action := "/reopen"
+	if v.record.Review != nil { // entered values would not follow
+		action = "/undo"
+	}
+	p.node.ask(http.MethodPost, documentPath(v.record.ID)+action, "{}", http.StatusOK, nil)
 	v.record = p.processed(v.record.ID)
 	net, tax := v.NetAndTax()
 	v.Booking = v.Reduced()
