@@ -115,7 +115,7 @@ func (u *upgradeRun) switchPaymentsOn() error {
 }
 
 // checkSuppliers checks that new invoices of each supplier need neither the model nor a review, and are paid rightly.
-// Only the wording of a supplier without an approved invoice may need a reader, once.
+// Only the wording and the account of a supplier without an approved invoice may need a person, once.
 func (u *upgradeRun) checkSuppliers() error {
 	return u.step("the suppliers' layouts and answers still apply", func(ctx context.Context) error {
 		return u.withoutModel(ctx, func() (err error) {
@@ -133,7 +133,7 @@ func (u *upgradeRun) checkSupplier(ctx context.Context, s paper.Supplier) error 
 	for i := range checkedInvoices {
 		p := s.MakeInvoice(teachingInvoices + i)
 		r, err := u.process(ctx, p)
-		if err == nil && i == 0 && s.IsNeverApproved && len(r.ReviewReasons) == 1 && r.HasReason(doc.ReasonUnreadWording) {
+		if err == nil && i == 0 && s.IsNeverApproved && len(r.ReviewReasons) > 0 && !slices.ContainsFunc(r.ReviewReasons, needsMoreThanApproval) {
 			r, err = u.r.client(u.c.Members()[0]).Review(ctx, r.ID, doc.Correction{Approve: true})
 		}
 		if err == nil {
@@ -147,6 +147,10 @@ func (u *upgradeRun) checkSupplier(ctx context.Context, s paper.Supplier) error 
 		}
 	}
 	return nil
+}
+
+func needsMoreThanApproval(reason doc.ReviewReason) bool {
+	return reason.Code != doc.ReasonUnreadWording && reason.Code != doc.ReasonFirstAccount
 }
 
 // checkStraightThrough returns an error unless the invoice r of s has finished with the right values.

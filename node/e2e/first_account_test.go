@@ -235,3 +235,28 @@ func TestAccountAnswer_StaysWithTheRenamedSupplier(t *testing.T) {
 	s.check(s.admin.Call(t.Context(), http.MethodPost, "/api/v1/suppliers/"+page.Suppliers[0].ID+"/merge", map[string]string{"id": supplier.ID}, nil))
 	wantOneSupplier(first, moved, other)
 }
+
+func TestFirstAccount_Commands(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := startDefaultSite(t)
+	put := func(seller string, n int) string {
+		return s.put(fmt.Sprint(n, ".xml"), string(transferInvoice{seller, fmt.Sprint("C-", n), germanIBAN(n)}.xml()), "").text("id")
+	}
+	wantOutput := func(printed string, parts ...string) {
+		t.Helper()
+		if slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(printed, part) }) {
+			t.Errorf("want %q in:\n%s", parts, printed)
+		}
+	}
+	first := put("Brindlow Ltd", 1)
+	wantOutput(s.command("", "review", first), "account: "+germanIBAN(1), "An approval confirms it")
+	wantOutput(s.command("", "review", first, "--approve"), "payment: 11.90 EUR")
+	forged := put("Brindlow UK Ltd", 2)
+	wantOutput(s.command("", "review", forged, "--approve"), "resembles the known supplier Brindlow Ltd", "on file: "+germanIBAN(1))
+	s.command("", "review", forged, "--account", "fraud")
+	s.command("", "erase", forged)
+	wantOutput(s.command("", "suppliers", "fraud-marks"), forged)
+	s.command("", "suppliers", "unmark", forged)
+	wantOutput(s.command("", "suppliers", "fraud-marks"), "No erased document")
+}

@@ -129,6 +129,10 @@ func TestWithdrawal_AfterTheExportAndARestart(t *testing.T) {
 		s.post(r, "review", doc.Correction{Acknowledge: []doc.ReasonCode{doc.ReasonBlockedSupplier}})
 		s.wantReasons(s.processed(r.ID))
 	}
+
+	s.post(exported, "bank-account", doc.AccountResolution{Answer: doc.AccountFraud})
+	s.wantWithheld(open)
+	s.awaitReasons(open, doc.ReasonRejectedAccount)
 }
 
 func TestWithdrawal_EmailAndCopy(t *testing.T) {

@@ -29,6 +29,9 @@ func (b *Service) tryResolveAccount(ctx context.Context, id doc.ID, reply doc.Ac
 		return r, doc.Errorf(doc.Conflict, "document %s was rejected, so its bank account cannot be decided: reopen it first", id)
 	}
 	q := b.AccountQuestion(r)
+	if q == nil && reply.Answer == doc.AccountFraud {
+		q = acceptedAccount(r)
+	}
 	if q == nil {
 		return r, doc.Errorf(doc.Conflict, "the bank account on document %s needs no confirmation", id)
 	}
@@ -78,6 +81,16 @@ func (b *Service) tryResolveAccount(ctx context.Context, id doc.ID, reply doc.Ac
 		return r, doc.Errorf(doc.Invalid, "answer %q: use right, once or fraud", reply.Answer)
 	}
 	return b.appendAnswer(ctx, next)
+}
+
+// acceptedAccount returns the account to which r orders a transfer as a question, or nil. An account may turn out to be
+// fraudulent after its confirmation.
+func acceptedAccount(r doc.Record) *doc.AccountVerification {
+	payee := payeeOf(r)
+	if payee == "" || !slices.Contains(observe(r).accounts(), payee) {
+		return nil
+	}
+	return &doc.AccountVerification{Account: payee}
 }
 
 // fraudRejection returns the rejection reason for a document whose bank account a reviewer marked as fraudulent,

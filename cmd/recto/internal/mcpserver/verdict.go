@@ -118,6 +118,8 @@ func describeState(r doc.Record) string {
 		return "The document is on hold, and has no final result: see reason."
 	case r.State == doc.StateReview:
 		return "The document needs review by a person: see review_reasons."
+	case len(r.Withdrawals) > 0:
+		return "The invoice was finished, but its payment has been withdrawn: see withdrawals. Do not pay it."
 	case r.Behind:
 		return "The document was finished, but may have changed since: ask again before you use it."
 	case r.IsReviewDeferred(), r.Verdict == doc.VerdictUnverified:
