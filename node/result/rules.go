@@ -32,7 +32,7 @@ func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, finished *doc.Rec
 	if finished != nil {
 		before = typechange.WithCurrentNames(*finished, t).Result
 	}
-	outcome, err := set.Evaluate(ctx, RuleInput(current.Fields, r.ReceivedAt, lists))
+	outcome, err := set.Evaluate(ctx, RuleInput(t, current.Fields, r.ReceivedAt, lists))
 	var matched []string
 	for _, m := range outcome.Matches {
 		if arePrintedApart(out.Field(m.KeyField), out.Field(m.Field)) {
@@ -54,7 +54,7 @@ func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, finished *doc.Rec
 		if len(t.Rules) > 0 { // a match verifies a key, which is then no longer taken for a similar one
 			r.Result = &out
 			var laterErr error
-			outcome, laterErr = set.Evaluate(ctx, RuleInput(typechange.WithCurrentNames(r, t).Result.Fields, r.ReceivedAt, lists))
+			outcome, laterErr = set.Evaluate(ctx, RuleInput(t, typechange.WithCurrentNames(r, t).Result.Fields, r.ReceivedAt, lists))
 			err = cmp.Or(err, laterErr)
 		}
 	}
@@ -76,11 +76,34 @@ func ApplyRules(ctx context.Context, t doc.Type, r doc.Record, finished *doc.Rec
 	return out, err
 }
 
-// RuleInput returns what rules read of a document with the given fields, including the doubts about its values.
-func RuleInput(fields []doc.Field, receivedAt time.Time, lists reflist.Source) rules.Input {
-	return rules.Input{Fields: fields, ReceivedAt: receivedAt.Local(), Lists: lists, IsInDoubt: func(f doc.Field) bool {
+// RuleInput returns what rules read of a document of type t with the given fields, including the doubts about its values.
+func RuleInput(t doc.Type, fields []doc.Field, receivedAt time.Time, lists reflist.Source) rules.Input {
+	in := rules.Input{Fields: fields, ReceivedAt: receivedAt.Local(), Lists: lists, IsInDoubt: func(f doc.Field) bool {
 		return accept.HasDoubtfulReading(f) || hasGuessedCentury(f, receivedAt)
 	}}
+	// The seller's country decides the order of an invoice's dates. That of another document may rest on its currency alone.
+	if len(t.Rules) > 0 && !t.IsInvoice() && !slices.ContainsFunc(fields, showsDateOrder) {
+		in.SwapDate = swapDate
+	}
+	return in
+}
+
+// showsDateOrder reports whether f is, or has in its table, a date that is verified or is valid in only one order of day
+// and month. A date with full stops is day first everywhere, and so shows nothing about the others.
+func showsDateOrder(f doc.Field) bool {
+	if f.Type == doc.Date && strings.ContainsAny(f.Raw, "/-") && value.DateOrderOf(f.Raw, f.Value) != 0 {
+		return f.IsVerified() || !value.IsAmbiguousDate(f.Raw)
+	}
+	return slices.ContainsFunc(f.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, showsDateOrder) })
+}
+
+// swapDate implements rules.Input.SwapDate.
+func swapDate(f doc.Field) string {
+	parts := strings.Split(f.Value, "-")
+	if len(parts) != 3 || f.IsVerified() || !value.IsAmbiguousDate(f.Raw) {
+		return ""
+	}
+	return parts[0] + "-" + parts[2] + "-" + parts[1]
 }
 
 // hasGuessedCentury reports whether f is an unverified date whose year is printed with two digits, and was taken to lie

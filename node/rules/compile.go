@@ -250,7 +250,9 @@ func (p path) term() (term, error) {
 		f := fieldIn(e.scope(p), spec.Name)
 		v := parseField(k, name, f.Value)
 		if v.reading = readingOf(f); v.cause == "" && e.IsInDoubt != nil && e.IsInDoubt(*f) {
-			return unknown("The value of %s is in doubt, because the page can be read in another way.", name)
+			return inDoubt(name)
+		} else if v.cause == "" && k == kindDate {
+			return e.readDate(name, f, v)
 		}
 		return v
 	}}, nil

@@ -141,6 +141,9 @@ func compare(n *ast.BinaryNode, left, right term) (_ term, err error) {
 		order := a.number.Cmp(b.number)
 		return value{truth: order < 0 && op[0] == '<' || order > 0 && op[0] == '>' || order == 0 && len(op) == 2}
 	})
+	if op == "==" && k == kindDate && (left.cell != nil || right.cell != nil) {
+		t = confirmDateOrder(left, right)
+	}
 	if op == "==" {
 		t = recordMatch(recordMatch(t, left, right), right, left)
 	}

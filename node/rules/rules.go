@@ -54,6 +54,9 @@ type Input struct {
 	// IsInDoubt reports whether the page may state another value than that of a field or a table's cell. A rule cannot
 	// read such a value. nil: no value is in doubt.
 	IsInDoubt func(doc.Field) bool
+	// SwapDate returns a date with its day and month exchanged, if their order was inferred and the page does not show it,
+	// and otherwise "". A rule must hold in both orders. nil: the order is certain.
+	SwapDate func(doc.Field) string
 }
 
 // Failure is a rule that a document does not pass. It contains no value of the document or of a list.
@@ -214,9 +217,13 @@ func (e *evaluation) evaluate(r *rule) value {
 	case r.err != nil:
 		return unknown("The rule does not fit the fields of the type.")
 	}
+	e.dates = dateOrder{}
 	v := r.condition.eval(e)
 	if v.cause == "" && v.truth && len(e.openKeys) > 0 {
-		return e.checkSimilar(r.condition)
+		v = e.checkSimilar(r.condition)
+	}
+	if v.cause == "" && v.truth && e.dates.openField != "" && !e.dates.isConfirmed {
+		v = e.checkSwappedDates(r.condition)
 	}
 	return v
 }

@@ -31,7 +31,8 @@ type value struct {
 	truth  bool
 	cause  string // if set, there is no result
 
-	reading reflist.Reading // of a field's text
+	reading     reflist.Reading // of a field's text
+	isSwappable bool            // the value is a field's date, for which Input.SwapDate has a result
 }
 
 func unknown(format string, args ...any) value { return value{cause: fmt.Sprintf(format, args...)} }
@@ -63,6 +64,7 @@ type evaluation struct {
 	matches    []Match
 	openKeys   []openKey
 	assumed    map[entryID]int // the rows that keys stand for, during checkSimilar
+	dates      dateOrder
 }
 
 func kindOf(spec doc.FieldSpec) kind {

@@ -43,7 +43,7 @@ func (p *TypePage) testRules(r *api.Request, t doc.Type, view *ui.TypeRules) err
 			continue
 		}
 		view.Documents++
-		in := result.RuleInput(typechange.WithCurrentNames(rec, t).Result.Fields, rec.ReceivedAt, p.Lists)
+		in := result.RuleInput(t, typechange.WithCurrentNames(rec, t).Result.Fields, rec.ReceivedAt, p.Lists)
 		failures := set.Judge(r.Context(), in)
 		for i, row := range view.Rows {
 			if k := slices.IndexFunc(failures, func(f rules.Failure) bool { return f.Rule == ruleOf(row) }); k >= 0 {

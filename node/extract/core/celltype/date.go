@@ -70,11 +70,10 @@ func formatDate(year, month, day string) string {
 	y, _ := strconv.Atoi(year)
 	m, _ := strconv.Atoi(month) // 0 if it is empty, which makes the date invalid
 	d, _ := strconv.Atoi(day)
-	t := time.Date(y, time.Month(m), d, 0, 0, 0, 0, time.UTC)
-	if int(t.Month()) != m || t.Day() != d || year[0] == '0' {
+	if _, validMonth, validDay := time.Date(y, time.Month(m), d, 0, 0, 0, 0, time.UTC).Date(); int(validMonth) != m || validDay != d || year[0] == '0' {
 		return ""
 	}
-	return t.Format(time.DateOnly)
+	return year + "-0"[:3-len(month)] + month + "-0"[:3-len(day)] + day
 }
 
 // readSpelledDate returns the value of a date that names its month, or "".

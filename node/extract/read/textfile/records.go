@@ -123,10 +123,10 @@ func UnwrapText(field string) string {
 // swallowsCells reports whether the content of a quoted field is more likely the cells between two stray quotation marks.
 func swallowsCells(content string, delimiter rune) bool {
 	const maxLines = 20
-	lines, cells := strings.Count(content, "\n"), strings.Count(content, string(delimiter))
-	if cells == 0 {
+	if !strings.ContainsRune(content, delimiter) {
 		return false
 	}
+	lines, cells := strings.Count(content, "\n"), strings.Count(content, string(delimiter))
 	isBoundary := func(b byte) bool { return b == '\n' || rune(b) == delimiter }
 	isBetweenDittos := isBoundary(content[0]) && isBoundary(content[len(content)-1])
 	if delimiter == '\t' {

@@ -82,6 +82,7 @@ func (r row) trimmedLen() int {
 
 // parseDelimited returns the table in a CSV or TSV file. It omits rows without letters or digits. limit may be nil.
 func parseDelimited(text string, limit *tableLimit) (t table, err error) {
+	t.rows = make([]row, 0, min(strings.Count(text, "\n"), MaxRows)+1)
 	for record := range textfile.Records(text, maxColumns) {
 		if len(record.Fields) > maxColumns {
 			return t, doc.Errorf(doc.Invalid, "line %d has more than %d cells: a list may have at most %d columns", record.Line, maxColumns, maxColumns)
