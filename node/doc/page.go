@@ -93,12 +93,12 @@ type Mark struct {
 	Unclear []string `json:"unclear,omitempty"` // the other words, which OCR may have made up
 }
 
-// Graphic is an image, a drawing or an annotation on a page with a text layer. Straight rules and shaded areas are none.
+// Graphic is an image, a drawing or an annotation on a page. Straight rules and shaded areas are none.
 type Graphic struct {
 	Box Box `json:"box"`
 	// Pattern divides Box into 16 by 16 cells, and has a bit for each, row by row. A set bit means that the cell has a
-	// curve, a corner or a slanted line.
-	Pattern []byte `json:"pattern"`
+	// curve, a corner or a slanted line. It is nil on a scan.
+	Pattern []byte `json:"pattern,omitempty"`
 }
 
 // Symbol is a barcode or QR code found on a page.
@@ -134,7 +134,7 @@ type Page struct {
 	Overlays []string `json:"overlays,omitempty"`
 	// Marks are the regions that OCR read as possible stamps. Their words are in Overlays too.
 	Marks []Mark `json:"marks,omitempty"`
-	// Graphics are the images, drawings and annotations on a page with a text layer, without the decoded barcodes.
+	// Graphics are the images, drawings and annotations on the page, without the decoded barcodes.
 	Graphics []Graphic `json:"graphics,omitempty"`
 	// OverlayObjects is the number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
 	OverlayObjects int `json:"overlay_objects,omitempty"`

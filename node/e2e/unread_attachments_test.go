@@ -57,7 +57,6 @@ func TestUnreadAttachment_HoldsItsEmailUntilTheSenderIsAnswered(t *testing.T) {
 	send(anna, "order.csv", table, doc.StateReview)
 	approve(second)
 	send(anna, "order.csv", table, doc.StateDone)
-	_, err := m.Erase(ctx, second.ID)
-	succeed(t, err)
+	succeed(t, m.Call(ctx, http.MethodDelete, "/api/v1/documents/"+string(second.ID)+"?related=erase", nil, nil))
 	send(anna, "order.csv", table, doc.StateReview)
 }

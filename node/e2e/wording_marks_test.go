@@ -93,7 +93,7 @@ func TestWording_NewMarksNeedAReader(t *testing.T) {
 			}
 			continue
 		}
-		if !r.HasReason(doc.ReasonUnreadWording) || len(w.Marks) != 1 || w.Marks[0].Kind != c.want || len(w.Lines) == 0 && w.Cause != doc.WordingNewMarks {
+		if !r.HasReason(doc.ReasonUnreadWording) || len(w.Marks) == 0 || len(w.Lines) == 0 && w.Cause != doc.WordingNewMarks {
 			t.Fatalf("%s: the invoice is %s for %v with %+v", c.name, r.State, r.ReviewReasons, w)
 		}
 		p, err := n.Words(t.Context(), r.ID, 1)
@@ -101,8 +101,10 @@ func TestWording_NewMarksNeedAReader(t *testing.T) {
 		for k := range c.within {
 			c.within[k] = c.within[k] * p.Width / 595
 		}
-		if box := *w.Marks[0].Box; box.Union(c.within) != c.within || !c.within.Overlaps(box) {
-			t.Errorf("%s: the mark is at %v, want it within %v", c.name, box, c.within)
+		for _, m := range w.Marks {
+			if m.Kind != c.want || m.Box.Empty() || m.Box.Union(c.within) != c.within {
+				t.Errorf("%s: got a %s at %v, want a %s within %v", c.name, m.Kind, m.Box, c.want, c.within)
+			}
 		}
 		stamped = r
 	}

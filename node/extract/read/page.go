@@ -53,6 +53,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	if err == nil {
 		r.findScannedCodes(ctx, in, scanned, &out, sw)
 		dropExplainedInk(&out)
+		out.Graphics = listUnexplainedGraphics(out.Graphics, out)
 	}
 	return out, err
 }

@@ -104,6 +104,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		!legible.HasInk(page.img, len(page.showThrough) > 0)
 	out.AddWarnings(page.unread...)
 	type findings struct {
+		Graphics []doc.Graphic
 		Ticks    []doc.Tick
 		Defects  []doc.Warning
 		Overlays []string
@@ -127,6 +128,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		f.Ink = ink.Find(shades, ink.Page{
 			Explained: append(boxesOf(page.shown), page.showThrough...), Discarded: page.discarded, TextHeight: stampHeight, Skew: skew,
 		})
+		f.Graphics = findScannedGraphics(shades, append(boxesOf(page.shown), page.showThrough...))
 		err = r.readStamps(ctx, scannedStamps(upright, page, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
 		if tooManyTicks {
@@ -140,7 +142,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	out.Ticks, out.Overlays = ticks.DropLetters(found.Ticks, page.words, false), append(slices.Clip(out.Overlays), found.Overlays...)
 	out.Marks, out.Rulings = append(out.Marks, found.Marks...), found.Rulings
 	if !out.Blank {
-		out.Ink = found.Ink
+		out.Ink, out.Graphics = found.Ink, found.Graphics
 	}
 	out.AddWarnings(found.Defects...)
 	return r.lookCloser(ctx, page, out, sw)

@@ -51,6 +51,7 @@ func scaleScan(p doc.Page, size image.Point) doc.Page {
 	p.Rulings, p.Ink = scaleBoxes(p.Rulings, from, size, ownBox), scaleBoxes(p.Ink, from, size, ownBox)
 	p.Symbols = scaleBoxes(p.Symbols, from, size, func(s *doc.Symbol) *doc.Box { return &s.Box })
 	p.Ticks = scaleBoxes(p.Ticks, from, size, func(t *doc.Tick) *doc.Box { return &t.Box })
+	p.Graphics = scaleBoxes(p.Graphics, from, size, func(g *doc.Graphic) *doc.Box { return &g.Box })
 	p.Marks = scaleBoxes(p.Marks, from, size, func(m *doc.Mark) *doc.Box { return &m.Box })
 	return p
 }

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/read/graphics"
 	"github.com/recto-edge/recto/node/extract/read/ocr/stamp"
 	"github.com/recto-edge/recto/node/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/node/extract/read/patchcode"
@@ -111,6 +112,19 @@ func isPartOfCode(place doc.Box, s doc.Symbol) bool {
 		x += caption
 	}
 	return around(place, 0, 0).In(around(s.Box, x, y))
+}
+
+// findScannedGraphics returns the graphics on the upright image of a scan, outside words. They have no pattern, because no two
+// scans of a stamp are alike.
+func findScannedGraphics(upright *image.Gray, words []doc.Box) (out []doc.Graphic) {
+	known := make([]image.Rectangle, len(words))
+	for i, b := range words {
+		known[i] = around(b, 0, 0)
+	}
+	for _, r := range graphics.FindInScan(upright, known) {
+		out = append(out, doc.Graphic{Box: doc.Box{r.Min.X, r.Min.Y, r.Max.X, r.Max.Y}})
+	}
+	return out
 }
 
 // listUnexplainedGraphics returns the graphics that are neither a barcode of p, nor mostly words that OCR has read on p.

@@ -149,13 +149,13 @@ func (r *plantedRun) plantInLabels(t *testing.T, set, half string) {
 	}
 }
 
-// paidByCard is the invoice of parsee_invoices that states a payment by card (model-labelled). That set has no labels of payments.
-const paidByCard = "ccm19-invoice-november-70128793"
+// paidInvoices are the invoices of parsee_invoices that state a payment (model-labelled). That set has no labels of payments.
+var paidInvoices = []string{"ccm19-invoice-november-70128793", "Rechnung_Indeed.com", "receipt-2023-11-13T19_33_42.140Z"}
 
 // isSettled reports whether the labels of payments allow that the invoice id is paid or collected by direct debit.
 func isSettled(t *testing.T, id string) bool {
 	t.Helper()
-	if id == paidByCard {
+	if slices.Contains(paidInvoices, id) {
 		return true
 	}
 	labels := decodeAs[map[string]struct{ Payment eval.PaymentLabel }](t, readFile(t, "../../learn/replay/testdata", "payments.json"))

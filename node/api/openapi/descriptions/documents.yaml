@@ -550,7 +550,7 @@ schemas:
       zone: Words of the machine-readable zone of an identity document.
       symbols: Barcodes and QR codes on the page.
       ticks: Checkboxes on the page.
-      graphics: The images, drawings and annotations on a page with a text layer, without the decoded barcodes.
+      graphics: The images, drawings and annotations on the page, without the decoded barcodes.
       ink: The areas of a scan that look like writing, but in which OCR has read no word.
       form: Filled-in form fields.
       warnings: Warnings about the page, for people.

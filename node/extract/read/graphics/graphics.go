@@ -61,6 +61,39 @@ func Find(img *image.Gray, words, annotations []image.Rectangle) (out []Graphic)
 	return out
 }
 
+// FindInScan is like Find for a scan of any resolution. It returns only the bounds, and only those of graphics that are
+// too large to be dirt or a misread word.
+func FindInScan(img *image.Gray, words []image.Rectangle) (out []image.Rectangle) {
+	const longSide, minScanSide = 842, 18 // pixels of A4 at DPI
+	step := max(1, (max(img.Rect.Dx(), img.Rect.Dy())+longSide/2)/longSide)
+	small := image.NewGray(image.Rectangle{Max: img.Rect.Size().Div(step)})
+	sums := make([]int, small.Rect.Dx())
+	for y := range small.Rect.Dy() {
+		clear(sums)
+		for dy := range step {
+			row := img.Pix[(y*step+dy)*img.Stride:]
+			for x := range sums {
+				for _, luma := range row[x*step:][:step] {
+					sums[x] += int(luma)
+				}
+			}
+		}
+		for x, sum := range sums {
+			small.Pix[y*small.Stride+x] = uint8(sum / (step * step))
+		}
+	}
+	var known []image.Rectangle
+	for _, r := range words {
+		known = append(known, image.Rectangle{r.Min.Div(step), r.Max.Div(step)}.Inset(-2))
+	}
+	for _, g := range Find(small, known, nil) {
+		if min(g.Bounds.Dx(), g.Bounds.Dy()) >= minScanSide {
+			out = append(out, image.Rectangle{g.Bounds.Min.Mul(step), g.Bounds.Max.Mul(step)})
+		}
+	}
+	return out
+}
+
 // IsAlike reports whether two patterns show the same graphic, apart from the differences of another rendering.
 func IsAlike(a, b []byte) bool {
 	const tolerance = 6 // one in so many set cells may differ

@@ -77,3 +77,23 @@ func TestFind_ComparesStamps(t *testing.T) {
 		t.Error("want the moved stamp to be alike, and the crossed one to differ")
 	}
 }
+
+func TestFindInScan_FindsARingButNoSkewedRuleOrDirt(t *testing.T) {
+	t.Parallel()
+	c := canvas{image.NewGray(image.Rect(0, 0, 1654, 2339))}
+	c.fill(c.Rect, 240)
+	for x := 100; x < 1500; x++ {
+		c.fill(image.Rect(x, 400+x/60, x+1, 403+x/60), 20)
+	}
+	c.fill(image.Rect(300, 700, 306, 706), 0)
+	c.stamp(500, 1500, 140, true)
+	got := FindInScan(c.Gray, nil)
+	for _, r := range got {
+		if !r.In(image.Rect(350, 1350, 650, 1650)) {
+			t.Errorf("got a graphic at %v", r)
+		}
+	}
+	if len(got) == 0 {
+		t.Error("the ring was not found")
+	}
+}
