@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,19 +26,25 @@ type bucketFixture struct {
 	server   *blobtest.Minio
 	config   blob.S3Config
 	settings Filing
+	// hidesVersions denies the listing of versions, which MinIO allows to every key that may list objects.
+	hidesVersions atomic.Bool
 }
 
 func newBucketFixture(t *testing.T, server *blobtest.Minio, config blob.S3Config) *bucketFixture {
+	f := &bucketFixture{fixture: newFixture(t), server: server, config: config}
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: server.Addr})
 	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodPut && r.Header.Get("Content-Md5") == "" { // as AWS does in a bucket with object lock
 			blobtest.WriteS3Error(w, r, http.StatusBadRequest, "InvalidRequest")
 			return
 		}
+		if r.URL.Query().Has("versions") && f.hidesVersions.Load() {
+			blobtest.WriteS3Error(w, r, http.StatusForbidden, "AccessDenied")
+			return
+		}
 		proxy.ServeHTTP(w, r)
 	}))
 	t.Cleanup(front.Close)
-	f := &bucketFixture{fixture: newFixture(t), server: server, config: config}
 	key := f.deny()
 	f.settings = Filing{Address: front.URL + "/" + config.Bucket + "/in/", AccessKey: key.AccessKey, Secret: key.SecretKey, Private: []string{"127.0.0.1"}}
 	d, err := f.settings.destination("")
@@ -47,6 +54,7 @@ func newBucketFixture(t *testing.T, server *blobtest.Minio, config blob.S3Config
 }
 
 func (f *bucketFixture) deny(permissions ...string) blob.S3Config {
+	f.hidesVersions.Store(slices.Contains(permissions, "s3:ListBucketVersions"))
 	return f.server.KeyOfPage(f.t, "reference/outputs.md", f.config, permissions...)
 }
 

@@ -99,7 +99,7 @@ func addFiles(ctx context.Context, site connect.Site, system connect.SystemState
 			if err := cmp.Or(ctx.Err(), v.load(ctx)); err != nil {
 				return err
 			}
-			if v.entry.IsFiled {
+			if v.entry.IsFiled || len(v.entry.files()) > 0 {
 				held[i].File = cmp.Or(v.entry.NewStem, v.entry.Stem) + v.entry.Extension
 			}
 		}

@@ -251,6 +251,7 @@ func (r *runner) retry(ctx context.Context) error {
 // visit brings the files of a document up to date with its latest revision. If that fails although the destination works,
 // the document is set aside for a retry, and visit returns nil.
 func (r *runner) visit(ctx context.Context, id doc.ID, p purpose) error {
+	p.mayAdd = p.mayAdd || slices.Contains(r.progress.Failed, id) // any visit that succeeds ends the retries
 	latest, err := r.site.Records.Get(ctx, id)
 	if doc.CodeOf(err) == doc.NotFound { // a restore has lost the document
 		latest, err = doc.Record{Arrival: doc.Arrival{ID: id}}, nil
