@@ -96,7 +96,7 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 		t.Errorf("erasing again names %v", tombstone.SharesPagesWith)
 	}
 	s.check(s.admin.Hold(ctx, b.second, "lawsuit"))
-	page := s.must(ben, "POST", "/many/erase", idForm(b.invoice, b.batch, b.mail, b.forwarded))
+	page := s.must(ben, "POST", "/many/erase", idForm(b.invoice, b.batch, b.mail, b.forwarded)+"&related=keep")
 	if !strings.Contains(page, "still contain the erased pages") || !strings.Contains(page, "lawsuit") {
 		t.Errorf("the result does not name the files that a legal hold protects: %s", page)
 	}
@@ -105,7 +105,7 @@ func TestErasureNamesRelatedDocuments(t *testing.T) {
 	// Anna sees containers of invoices only until she erases one of those invoices. Each erasure needs two people.
 	b = s.mailBatch("KW-2001", testInvoice{number: "KW-2002", net: 200}.page())
 	s.check(s.admin.SetRetention(ctx, doc.Retention{Two: true}))
-	all := idForm(b.invoice, b.batch, b.mail, b.forwarded)
+	all := idForm(b.invoice, b.batch, b.mail, b.forwarded) + "&related=keep"
 	s.must(ben, "POST", "/many/erase", all)
 	s.wantErased(b)
 	page = s.must(anna, "POST", "/many/ask", idForm(b.invoice))

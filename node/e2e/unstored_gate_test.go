@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -77,7 +78,7 @@ func TestContradictingEntryNeedsAnAcknowledgement(t *testing.T) {
 	count := 0
 	upload := func(more string) doc.ID {
 		count++
-		v := testInvoice{number: "KW-71" + strings.Repeat("1", count), date: "0" + string(rune('0'+count)) + ".11.2026", net: 200}
+		v := testInvoice{number: fmt.Sprint("KW-", 7100+count), date: fmt.Sprintf("%02d.11.2026", count), net: 200}
 		return s.upload("invoice.pdf", pdfOfPages(v.page()+more)).ID
 	}
 	review := func(id doc.ID, body string, wantHeld bool) {
@@ -87,7 +88,7 @@ func TestContradictingEntryNeedsAnAcknowledgement(t *testing.T) {
 			t.Errorf("after %s, the invoice is %s with %v and %+v", body, r.State, r.ReviewReasons, r.Payment)
 		}
 	}
-	for _, entry := range []string{`"due_total":"200.00"`, `"currency":"USD"`, `"iban":"` + own + `"`, `"iban":"` + germanIBAN(91) + `"`} {
+	for _, entry := range []string{`"due_total":"200.00"`, `"due_total":"288.00"`, `"currency":"USD"`, `"iban":"` + own + `"`, `"iban":"` + germanIBAN(91) + `"`} {
 		review(upload(""), `"fields":{`+entry+`}`, true)
 	}
 
@@ -152,7 +153,7 @@ func TestAccountingFilesKeepThePaymentInstruction(t *testing.T) {
 	}
 	want("bills=manual", "")
 	for _, page := range []string{"/exports/1", "/exports/2", "/exports?format=template:xero&bills=manual"} {
-		if text := visibleText(s.must(admin, "GET", page, "")); !strings.Contains(text, "manually") {
+		if text := visibleText(s.must(admin, "GET", page, "")); !strings.Contains(text, "Keep them out of your payment runs") && !strings.Contains(text, "Export bills to pay manually") {
 			t.Errorf("%s says:\n%s", page, text)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/core/accept"
@@ -133,8 +134,25 @@ func (e entryCheck) checkPaymentField(spec doc.FieldSpec, c fields.Contradiction
 	return fields.Uncontradicted, ""
 }
 
-// isPrinted reports whether the entered value of f was found on a page.
-func isPrinted(f doc.Field) bool { return f.Box != nil && !slices.Contains(f.Checks, checkUnfound) }
+// isPrinted reports whether a page has exactly the entered amount or account of f. The search for a value's place also
+// accepts a near match, which a typing error is too.
+func isPrinted(f doc.Field) bool {
+	if f.Box == nil || slices.Contains(f.Checks, checkUnfound) {
+		return false
+	}
+	if f.Type != doc.Money {
+		return strings.Contains(value.Compact(f.Raw), value.Compact(f.Value))
+	}
+	isEntered := func(hints value.Hints) bool {
+		printed, ok := value.Parse(doc.Money, f.Raw, hints)
+		return ok && unsignedHundredths(printed.Value) == unsignedHundredths(f.Value)
+	}
+	return isEntered(value.Hints{Decimal: '.'}) || isEntered(value.Hints{Decimal: ','})
+}
+
+func unsignedHundredths(amount string) int64 {
+	return value.Hundredths(strings.TrimPrefix(amount, "-"))
+}
 
 // isCopied reports whether f was copied from a text layer or from XML, so that its characters cannot be misread.
 func isCopied(f doc.Field) bool {
@@ -169,8 +187,7 @@ func exceedsTotal(f, total, old doc.Field) bool {
 	if f.Name != totals.FieldGross && f.Name != totals.FieldDue || isPrinted(f) || !isCopied(total) {
 		return false
 	}
-	size := func(f doc.Field) int64 { return max(value.Hundredths(f.Value), -value.Hundredths(f.Value)) }
-	return size(f) > max(size(total), size(old))+maxRounding
+	return unsignedHundredths(f.Value) > max(unsignedHundredths(total.Value), unsignedHundredths(old.Value))+maxRounding
 }
 
 // contradictsCurrency reports whether the document states the currency of old, and has nothing that could mean that of f.

@@ -94,6 +94,9 @@ func (f *fixture) correct(c doc.Correction, values string) {
 func (f *fixture) undo() {
 	f.t.Helper()
 	if _, err := f.service.UndoLastDecision(f.t.Context(), f.latest().ID, review.ActionRequest{By: "key:test", Revision: f.latest().Revision}); err != nil {
+		if doc.CodeOf(err) == doc.Conflict && strings.Contains(err.Error(), "no decision to undo") { // a random sequence may begin with an undo
+			return
+		}
 		f.t.Fatal(err)
 	}
 }
