@@ -217,6 +217,7 @@ func TestKeys(t *testing.T) {
 		_, err := a.CheckKey(bad)
 		wantCode(t, "key "+bad, err, doc.Unauthorized)
 	}
+	mustUser(t, a, "anna", Admin)
 	c.Add(time.Second)
 	_, short, err := a.CreateKey(t.Context(), "user:anna", "for an hour", Reader, c.Now().Add(time.Hour))
 	if err != nil {

@@ -179,7 +179,8 @@ func (b settingsTab) open(path string) {
 	b.do("open "+path, browser.Navigate("http://"+b.p.addr+"/account"), browser.Navigate("http://"+b.p.addr+path), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 }
 
-// submit fills in a form, submits it, and waits for the next page. A checkbox or radio button with a given value is ticked.
+// submit fills in a form, submits it, and waits for the next page or an error. It ticks the checkbox or radio button
+// with a given value.
 func (b settingsTab) submit(form string, values map[string]string) {
 	b.t.Helper()
 	encoded, _ := json.Marshal(values)
@@ -190,9 +191,9 @@ func (b settingsTab) submit(form string, values map[string]string) {
 			if (box) [...form.querySelectorAll('[name=' + name + ']')].find((other) => other.value === value).checked = true;
 			else form.querySelector('[name=' + name + ']').value = value;
 		}
-		document.documentElement.dataset.submitted = '';
+		form.dataset.submitted = '';
 		form.requestSubmit();
-	}`, form, encoded)), chromedp.WaitReady(chromedp.CSS(`html[data-started]:not([data-submitted])`)))
+	}`, form, encoded)), chromedp.WaitReady(chromedp.CSS(`html[data-started]:not(:has([data-submitted])), [data-submitted] [role=alert]`)))
 }
 
 func (b settingsTab) shows(text string) bool {

@@ -70,7 +70,7 @@ func TestTypeFile_MovesToAnotherInstallation(t *testing.T) {
 	}
 
 	live.addType(referralFile)
-	live.addType(schema)
+	live.addType(schema, "--name", "permit")
 	for name, file := range files {
 		if diff := live.addType(file, "--dry-run"); !strings.Contains(diff, "0 differences") {
 			t.Errorf("a file without settings has changed %s:\n%s", name, diff)

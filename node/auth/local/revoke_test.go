@@ -12,6 +12,9 @@ func TestRevokeRemoved(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
 	keys := auth.New(auth.Config{Clock: func() time.Time { now = now.Add(time.Second); return now }}, settingtest.New())
+	if _, err := keys.AddUser(t.Context(), "anna", auth.Admin); err != nil {
+		t.Fatal(err)
+	}
 	works := map[string]bool{}
 	for _, k := range []struct {
 		by, node string

@@ -22,7 +22,7 @@ func TestSetup_DetectsGrammar(t *testing.T) {
 		server := httptest.NewServer(mux)
 		t.Cleanup(server.Close)
 		result, err := s.Setup(t.Context(), doc.LLMSetup{
-			Provider: doc.ProviderCompatible, LAN: true, URL: server.URL, Model: doc.DefaultLLM, Send: doc.SendText,
+			Provider: doc.ProviderCompatible, LAN: true, URL: server.URL, Model: doc.DefaultLLM, Send: doc.SendText, Replace: true,
 		})
 		stored, _ := s.currentSettings().Provider(result.Provider.Name)
 		if err != nil || stored.Abilities.Grammar != want || result.Provider.Abilities != stored.Abilities {

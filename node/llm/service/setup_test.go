@@ -91,6 +91,7 @@ func TestSetupFailureChangesNothing(t *testing.T) {
 		"is not redacted":             func(o *doc.LLMSetup) { o.Provider, o.LAN, o.Send = doc.ProviderCompatible, true, doc.SendRedacted },
 	} {
 		setup := s.setupFor(doc.SendImages)
+		setup.Replace = true
 		change(&setup)
 		if _, err := s.Setup(t.Context(), setup); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want an error with %q", err, want)

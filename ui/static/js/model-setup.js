@@ -17,6 +17,16 @@ function showError(form, message) {
   notice.focus();
 }
 
+/**
+ * Adds the question whether to replace a model of the same name, if the response has it.
+ * @param {HTMLFormElement} form
+ * @param {Element|null} main the content of the response
+ */
+function offerReplacement(form, main) {
+  const question = main?.querySelector('#setup label:has([name=replace])');
+  if (question && !form.querySelector('[name=replace]')) form.querySelector('#setup-name-hint').after(question);
+}
+
 /** @param {Element} main the content of the page that reports the successful test */
 function showResult(main) {
   document.querySelector('main').replaceChildren(...main.childNodes);
@@ -42,6 +52,7 @@ async function submit(e) {
   for (const button of buttons) button.disabled = false;
   const isSignedOut = response && (response.status === 401 || new URL(response.url).pathname === '/login');
   const error = main?.querySelector('#setup [role=alert], .door-head p');
+  offerReplacement(form, main);
   if (isSignedOut) reportUnauthorized(requestedAt);
   else if (!main || !error && !response.ok) showError(form, text('js.network_away'));
   else if (error) showError(form, error.textContent);
