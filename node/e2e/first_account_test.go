@@ -170,8 +170,8 @@ func TestFirstAccount_OneKeyInTheBrowser(t *testing.T) {
 	t.Parallel()
 	c := openReviewScreen(t, "admin")
 	s := c.site
-	electronic := s.upload("first.xml", transferInvoice{"Corvell Cleaning Ltd", "C-1", germanIBAN(1)}.xml())
-	forged := s.upload("forged.xml", transferInvoice{"Pellam Outdoor Ltd", "P-1", germanIBAN(2)}.xml())
+	electronic := s.upload("first.xml", transferInvoice{"Corvell Cleaning Ltd", "C-1", germanIBAN(41)}.xml())
+	forged := s.upload("forged.xml", transferInvoice{"Pellam Outdoor Ltd", "P-1", germanIBAN(42)}.xml())
 	printed := s.upload("first.pdf", harbourInvoice(1, "Invoice number:"))
 
 	c.open("/review/", printed.ID)
@@ -210,7 +210,7 @@ func TestAccountAnswer_StaysWithTheRenamedSupplier(t *testing.T) {
 	s.approve(moved)
 	wantOneSupplier := func(documents ...doc.Record) doc.SupplierSummary {
 		t.Helper()
-		page, err := s.admin.Suppliers(t.Context(), "", "")
+		page, err := s.admin.Suppliers(t.Context(), "Spiel", "")
 		isConfirmed := func(a doc.KnownAccount) bool { return a.Account == germanIBAN(8) && a.Trusted }
 		if s.check(err); len(page.Suppliers) != 1 || !slices.ContainsFunc(page.Suppliers[0].Accounts, isConfirmed) {
 			t.Fatalf("the suppliers are %+v", page.Suppliers)

@@ -64,7 +64,7 @@ func TestHistory_Replay(t *testing.T) {
 	for i, d := range []struct{ number, total string }{{"R3", "11.90"}, {"R3", "12.00"}, {"R2", "11.90"}, {"R1", "11.90"}} {
 		write(d.number+".xml", transferInvoice{number: d.number, account: germanIBAN(1)}.xml())
 		labels += fmt.Sprintf(`{"id":"d%d","file":"%[2]s.xml","date":"2026-11-0%[1]d","fields":{"seller_name":"Papier GmbH","invoice_number":%[2]q,`+
-			`"invoice_date":"2026-11-23","currency":"EUR","net_total":"10.00","gross_total":%[3]q,"due_total":"11.90"},"also":{"tax_total":["1.90"]}}`+"\n", 4-i, d.number, d.total)
+			`"invoice_date":"2026-11-23","currency":"EUR","iban":%[4]q,"net_total":"10.00","gross_total":%[3]q,"due_total":"11.90"},"also":{"tax_total":["1.90"]}}`+"\n", 4-i, d.number, d.total, germanIBAN(1))
 	}
 	write(evaluation.LabelFile, []byte(labels))
 	cases, err := evaluation.Load(dir)

@@ -78,6 +78,12 @@ func TestWithdrawal_FraudAndBlockOnThreeNodes(t *testing.T) {
 	s.post(forged, "reopen", struct{}{})
 	s.awaitReasons(once)
 
+	only := s.known("Lantern Books Ltd", germanIBAN(5))
+	forged = s.rejectAsFraud(seller, germanIBAN(5), doc.ReasonNewAccount)
+	s.awaitReasons(only, doc.ReasonRejectedAccount)
+	s.post(forged, "undo", struct{}{})
+	s.awaitReasons(only)
+
 	for _, setBlocked := range []func(bool){
 		func(isBlocked bool) { s.setBlocked(seller, isBlocked) },
 		func(isBlocked bool) {
@@ -153,7 +159,7 @@ func TestWithdrawal_EmailAndCopy(t *testing.T) {
 	s.wantWithheld(invoice)
 	s.awaitReasons(invoice, doc.ReasonWaitingEmail)
 	s.approve(invoice, doc.ReasonWaitingEmail)
-	if shown := s.must(s.key("viewer", ""), "GET", "/documents/"+string(invoice.ID), ""); !strings.Contains(shown, "/documents/"+string(email.ID)) {
+	if shown := s.must(s.key("reader", ""), "GET", "/documents/"+string(invoice.ID), ""); !strings.Contains(shown, "/documents/"+string(email.ID)) {
 		t.Error("the invoice's page does not link to the email")
 	}
 	s.post(email, "review", doc.Correction{Approve: true})
@@ -214,7 +220,8 @@ func TestErasure_RemembersInvoicesAndFraud(t *testing.T) {
 			t.Fatalf("the fraud marks are %v: %v", marks, err)
 		}
 		s.check(s.admin.RemoveFraudMark(ctx, forged.ID))
-		s.approve(next)
+		s.post(next, "bank-account", doc.AccountResolution{Answer: doc.AccountOnce})
+		s.wantReasons(s.processed(next.ID))
 	}
 	if status, _ := restored.send(restored.key("operator", ""), "DELETE", "/api/v1/suppliers/fraud-marks/"+string(forged.ID), ""); status != http.StatusForbidden {
 		t.Errorf("an operator removes a fraud mark with the status %d", status)

@@ -188,6 +188,7 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 	result.Fields = slices.Clone(result.Fields)
 	switch f := result.Field(accountField); {
 	case f == nil:
+	case q != nil && (q.Resembles != nil || r.IsWithdrawn()): // a mark would raise a question of its own once this one has ended
 	case q != nil && q.Account == f.Value:
 		accept.Record(f, accept.NewAccount)
 		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0] // the rules for accounts are the same for all types

@@ -15,11 +15,10 @@ import (
 
 // payeeOf returns the account to which the invoice r orders a transfer once it is done, or "".
 func payeeOf(r doc.Record) string {
-	p := instruction.Proposed(r.Result)
-	if p.Method != doc.PayByTransfer || !decision.OrdersPayment(r) {
+	if instruction.Proposed(r.Result).Method != doc.PayByTransfer || !decision.OrdersPayment(r) {
 		return ""
 	}
-	return clip(p.Account)
+	return clip(instruction.AccountField(r.Result).Value) // the proposal lacks an account that is in question
 }
 
 // confirmsPayee reports whether a person who was shown the account of r has accepted a transfer to it.

@@ -56,6 +56,16 @@ func TestFirstAccount(t *testing.T) {
 	}
 }
 
+func TestSimilarSupplier_OutlastsTheDecision(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.record(withReview(bill(1, ankerName, "iban="+oldAccount), doc.Review{}))
+	r := settle(t, f.Service, f.node, invoice(2, "Anker Werkzeuge Nord KG", "17", "2026-03-11", "5.00", with("iban", newAccount)))
+	if q := f.Account(r); !r.HasReason(doc.ReasonSimilarSupplier) || q == nil || q.Resembles == nil {
+		t.Errorf("the invoice waits for %v with the question %+v", r.ReviewReasons, q)
+	}
+}
+
 func TestSimilarNames(t *testing.T) {
 	t.Parallel()
 	for known, names := range map[string]map[string]bool{
