@@ -44,7 +44,8 @@ func TestReview_SessionExpiresWhileIdle(t *testing.T) {
 	}
 	c.pressAndRelease(`[data-sign-in-again]`)
 	c.do("sign in", chromedp.SendKeys(chromedp.CSS(`[data-sign-in] [name=password]`), password+"\r"))
-	c.until("the page is live again", `window.streams > 0 && !document.querySelector('[data-sign-in]').open && `+saved)
+	c.until("the page is live again", `window.streams > 0 && !document.querySelector('[data-sign-in]').open &&
+		document.querySelector('[data-saved]:not(.unsent)')?.textContent === 'Draft, not saved'`)
 	c.approve(first)
 	c.until("it is saved", saved)
 	c.expect("401")

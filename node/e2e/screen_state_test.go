@@ -261,7 +261,7 @@ func (c reviewScreen) checkRetentionDialog() {
 	c.expect("the page has started", `document.querySelector('[data-started]')`)
 	c.click(save)
 	c.shows(`[data-next-erasure="*"]`, "No stored document")
-	next := expectRules(invoices, doc.RetentionRule{Type: "*", Days: 3, Erase: true})[0].ErasedAt
+	next := expectRules(doc.RetentionRule{Type: "*", Days: 3, Erase: true}, invoices)[1].ErasedAt
 	c.expect("the page shows the next erasure", fmt.Sprintf(`Date.parse(document.querySelector('[data-next-erasure=invoice] time').dateTime) / 1000 >> 0 === %d`, next.Unix()))
 	for days, isErased := range map[int]bool{-1: false, 0: true} {
 		c.openPage("/retention/preview?at=" + next.UTC().AddDate(0, 0, days).Format("2006-01-02"))

@@ -91,7 +91,7 @@ func (e typeEditor) checkUnsavedRules() {
 		e.t.Errorf("submitting the form has asked %d times", n)
 	}
 	pressEnter := func() {
-		e.enter(message, "Another message.")
+		e.do("type", chromedp.SendKeys(chromedp.CSS(message), "Really: "))
 		e.until("the change is marked", `!document.querySelector('[data-unsaved-notice]').hidden && !document.querySelector('[data-saved-notice]')`)
 		e.do("press Enter", chromedp.SendKeys(chromedp.CSS(message), "\r"))
 	}

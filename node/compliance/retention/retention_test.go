@@ -52,7 +52,7 @@ func (d documents) List(_ context.Context, q doc.Query) (out doc.List, _ error) 
 		if q.Role != "" && q.Role != lifecycle.RoleOf(r) || q.Type != "" && q.Type != r.Type || q.State != "" && q.State != r.State || !q.Until.IsZero() && !r.ReceivedAt.Before(q.Until) || r.ReceivedAt.Before(q.Since) {
 			continue
 		}
-		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, Type: r.Type, State: r.State, UpdatedAt: r.UpdatedAt})
+		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, Type: r.Type, State: r.State, ReceivedAt: r.ReceivedAt, UpdatedAt: r.UpdatedAt})
 	}
 	out.Matched = len(out.Documents)
 	return out, nil
