@@ -98,11 +98,11 @@ func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate fun
 // UBL returns a document as UBL XML. That format must state the amount to pay, so it fails with Conflict for an invoice
 // whose payment is withheld.
 func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
-	if err := cmp.Or(lag.RequireCurrent(ctx), x.n.payments().CheckPays()); err != nil {
+	if err := lag.RequireCurrent(ctx); err != nil {
 		return nil, err
 	}
 	r, err := x.n.exportSource().Get(ctx, id)
-	if err != nil {
+	if err = cmp.Or(err, x.n.payments().CheckPays()); err != nil {
 		return nil, err
 	}
 	if r.State == doc.StateFailed && r.Reason != nil { // rejected, or a duplicate of a booked document

@@ -83,6 +83,7 @@ var formCases = []formCase{
 	{route: "/retention/hold", page: "/retention/find?q=" + secretWord, invalid: "reason=+"},
 	{route: "/retention/waive-holds", page: "/retention", invalid: "reason=+", site: newSiteOnCopiedFolder},
 	{route: "/settings/approval", page: "/settings/approval"},
+	{route: "/settings/payments", page: "/settings/payments", invalid: "pays=maybe"},
 	{route: "/settings/deadlines", page: "/settings/deadlines", invalid: "due_within=soon"},
 	{route: "/settings/lists", page: "/settings/lists", list: wardList, invalid: "list=No+name&do=import"},
 	{route: "/settings/lists/:list/access", page: "/settings/lists/wards", added: "visible_to=none"},

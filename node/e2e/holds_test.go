@@ -25,7 +25,7 @@ func wantHold(t *testing.T, step string, r doc.Record, code doc.HoldCode) doc.Re
 func TestHolds_TruncatedFileWaits(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	s := newControlledSite(t)
+	s := newSiteWithoutPayments(t)
 	if r := s.upload("intact.pdf", testInvoice{number: "T-5101"}.pdf()); r.State != doc.StateDone {
 		t.Fatalf("the intact invoice is %s with the reasons %v", r.State, r.ReviewReasons)
 	}

@@ -38,7 +38,10 @@ func TestNewAccountWithoutAList(t *testing.T) {
 		}
 		return r.ID
 	}
-	first := expect(doc.StateDone, "A-1", usual)
+	first := expect(doc.StateReview, "A-1", usual)
+	if r := p.review(first, `{"approve":true}`); r.State != doc.StateDone {
+		t.Fatalf("after its approval, the first invoice is %s for %v", r.State, r.ReviewReasons)
+	}
 	expect(doc.StateReview, "A-2", other)
 	expect(doc.StateReview, "A-3", usual, other)
 	expect(doc.StateReview, "A-4", "12345678")

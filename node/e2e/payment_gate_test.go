@@ -125,8 +125,8 @@ func TestPaymentGate_ExtractCommand(t *testing.T) {
 		flags, content, verdict, amount string
 		code                            int
 	}{
-		"plain":                  {"--strict", invoice("GBP ", ""), "accepted", "420.00", 0},
-		"without items":          {"--strict", withoutItems(invoice("GBP ", "")), "accepted", "420.00", 0},
+		"plain":                  {"--strict", invoice("GBP ", ""), "accepted", "", 0},
+		"without items":          {"--strict", withoutItems(invoice("GBP ", "")), "accepted", "", 0},
 		"unverified":             {"", invoice("$", ""), "unverified", "", 0},
 		"unverified, strict":     {"--strict", invoice("$", ""), "unverified", "", 3},
 		"cancelled":              {"", cancelled, "doubtful", "", 3},

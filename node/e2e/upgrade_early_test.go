@@ -92,7 +92,7 @@ func (n upgradedNode) checkEarlyReviews() {
 		}
 	}
 	for name, approval := range map[string]string{
-		"review-unverified.pdf":     `{"approve":true,"fields":{"gross_total":"476.00","due_total":"476.00","tax_total":"76.00"}}`,
+		"review-unverified.pdf":     `{"approve":true,"acknowledge":["contradicted_entry"],"fields":{"gross_total":"476.00","due_total":"476.00","tax_total":"76.00"}}`,
 		"any-ticket-unreviewed.pdf": `{"approve":true}`,
 	} {
 		if r := n.review(n.Documents[name], approval); r.State != doc.StateDone {

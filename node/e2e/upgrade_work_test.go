@@ -57,7 +57,7 @@ func (n upgradedNode) checkLayoutsAndRetention() {
 // checkApprovals checks that the waiting documents can be approved.
 func (n upgradedNode) checkApprovals() {
 	for name, approval := range map[string]string{
-		"review-unverified.pdf":     `{"approve":true,"fields":{"gross_total":"476.00","due_total":"476.00","tax_total":"76.00"}}`,
+		"review-unverified.pdf":     `{"approve":true,"acknowledge":["contradicted_entry"],"fields":{"gross_total":"476.00","due_total":"476.00","tax_total":"76.00"}}`,
 		"review-possible-split.pdf": `{"approve":true}`,
 		"review-copy.pdf":           `{"approve":true}`,
 		"review-layout-change.pdf":  `{"approve":true}`,

@@ -59,7 +59,8 @@ func presumedChecked(seen, corrected doc.Result, t doc.Type, asked []string) []s
 	names, asked := missingFields(seen, t), withTermsOfTotal(asked, seen, t)
 	for _, f := range seen.Fields {
 		now := corrected.Field(f.Name)
-		if now != nil && (!f.Accepted || f.Type == doc.Table) && (slices.Contains(asked, f.Name) || !failsCheck(*now, corrected, t)) {
+		isUnasked := seen.IsCovered(f.Name, nil) // by a payment question
+		if now != nil && !isUnasked && (!f.Accepted || f.Type == doc.Table) && (slices.Contains(asked, f.Name) || !failsCheck(*now, corrected, t)) {
 			names = append(names, f.Name)
 		}
 	}

@@ -95,11 +95,11 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 	if err != nil {
 		return nil, err
 	}
-	if err := s.cfg.Payments.CheckPays(); err != nil && isPosted(req, template) {
-		return nil, err
-	}
 	q.Type, q.State = cmp.Or(q.Type, doc.TypeBooked), ""
 	if err := checkScope(ctx, q.Type); err != nil {
+		return nil, err
+	}
+	if err := s.cfg.Payments.CheckPays(); err != nil && isPosted(req, template) {
 		return nil, err
 	}
 	if _, err := s.cfg.Types.Get(ctx, q.Type); err != nil {

@@ -197,6 +197,7 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 		if b.MasterData().CompanyByIdentifier(masterdata.Identifier{Kind: masterdata.ByAccount, Value: f.Value}) == nil { // or it was misread
 			accept.Forget(f, accept.NewAccount)
 			*f = accept.Decide(doc.Type{Needed: []string{accountField}}, []doc.Field{*f})[0] // its cross-checks count again
+			coverAccount(&result)
 		}
 	default:
 		accept.Record(f, accept.AccountConfirmed)
@@ -208,4 +209,16 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 	}
 	r.Result = &result
 	return q != nil
+}
+
+// coverAccount gives r a hold for its new account that covers the iban field, which that hold alone may keep unverified.
+func coverAccount(r *doc.Result) {
+	if !r.HasHold(doc.HoldNewAccount) {
+		r.AddHolds(doc.ReviewHold{Code: doc.HoldNewAccount, Field: accountField})
+	}
+	r.DescribeHolds(func(h *doc.ReviewHold) {
+		if h.Code == doc.HoldNewAccount {
+			h.Covers = []string{accountField}
+		}
+	})
 }
