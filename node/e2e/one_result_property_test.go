@@ -152,9 +152,8 @@ func (r *resultRun) uploadAll() {
 		}
 		d.latest = r.put(d.name, file.content, query)
 		d.id, r.documents = d.latest.text("id"), append(r.documents, d)
-		if p, ok := routes["recto extract --json"]["payment"].(map[string]any); ok && strings.HasPrefix(fmt.Sprint(p["amount"]), "-") {
-			delete(p, "amount") // a refund needs no reader, and only a node knows that the organisation pays nothing
-			p["unverified"] = []string{"amount"}
+		if byCommand := routes["recto extract --json"]; byCommand.text("verdict") == "accepted" && strings.Contains(d.latest.text("review_reasons"), "unread_wording") {
+			byCommand["verdict"] = "unverified" // the command accepts the values, and only withholds the amount
 		}
 		routes["the upload with view=short"] = r.put(d.name, file.content, query+"&view=short")
 		r.compare(d, routes)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/invoicetest"
+	"github.com/recto-edge/recto/node/result/booking"
 )
 
 // This file compares the payment instruction in each output with that of a generated invoice.
@@ -141,7 +142,7 @@ func (v *generatedInvoice) compareTerms(name string, rows []outputRow) error {
 		}
 	case "DATEV":
 		want = outputRow{
-			"F\xe4lligkeit": p.DueDate, "Postensperre": when(isDebit || v.Has(invoicetest.Payment), "1"),
+			"F\xe4lligkeit": p.DueDate, "Postensperre": when(isDebit || v.Due() != v.Gross() || booking.HasOtherPayee(v.record), "1"),
 			"Lastschrift": when(isDebit, p.Amount), "Zahlbetrag": strings.TrimPrefix(remainder, "-"),
 			"key 94": when(isReversed, p.Amount),
 		}

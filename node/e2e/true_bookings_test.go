@@ -73,8 +73,9 @@ type trueBookingRun struct{ *paymentRun }
 // generatedInvoice is an uploaded invoice. Its Booking follows the reviewer's changes.
 type generatedInvoice struct {
 	*invoicetest.Invoice
-	record  doc.Record
-	history string
+	record    doc.Record
+	history   string
+	isReduced bool // its booking is lower than its page
 }
 
 // run has each supplier send several invoices, so that learned layouts read the later ones.
@@ -183,7 +184,7 @@ func (p trueBookingRun) reduce(v *generatedInvoice) error {
 	p.node.ask(http.MethodPost, documentPath(v.record.ID)+action, "{}", http.StatusOK, nil)
 	v.record = p.processed(v.record.ID)
 	net, tax := v.NetAndTax()
-	v.Booking = v.Reduced()
+	v.Booking, v.isReduced = v.Reduced(), true
 	lowerNet, lowerTax := v.NetAndTax()
 	c := doc.Correction{Fields: map[string]*string{}}
 	for name, by := range map[string]int{
@@ -229,6 +230,9 @@ func (p trueBookingRun) approve(v *generatedInvoice, c doc.Correction) error {
 }
 
 func (p trueBookingRun) sendReview(v *generatedInvoice, c doc.Correction) error {
+	if v.isReduced { // a correction to what the page prints needs no acknowledgement
+		c.Acknowledge = append(c.Acknowledge, doc.ReasonContradictedEntry)
+	}
 	body, err := json.Marshal(c)
 	p.check(err)
 	v.history += "\nreview " + string(body)

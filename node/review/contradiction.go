@@ -218,8 +218,7 @@ func (e entryCheck) contradictsAccount(f, old doc.Field) bool {
 	if f.Value == "" || old.Value == "" || isPrinted(f) || slices.ContainsFunc(payment.Accounts(e.extracted), isEntered) {
 		return false
 	}
-	isMisread := slices.ContainsFunc(old.FailedChecks, func(check string) bool { return check != masterdata.AccountChanged })
-	return !isMisread && (old.Type == doc.IBAN || isCopied(old)) // an IBAN has check digits
+	return isCopied(old) && old.Type != doc.IBAN || value.IsValidIBAN(old.Value) // check digits rule out a misreading
 }
 
 // findOwner returns the name of the organisation's company that has the account, or "".
