@@ -16,7 +16,7 @@ func TestReopen_WithdrawsTheFilesUntilAnApproval(t *testing.T) {
 	p.start()
 	p.ready()
 	importPatients := func(keys ...string) {
-		p.ask(http.MethodPut, "/api/v1/lists/patients?name=list.csv", "key,note\n"+strings.Join(keys, ",x\n")+",x\n", http.StatusOK, nil)
+		p.ask(http.MethodPut, "/api/v1/lists/patients?name=list.csv&force=true", "key,note\n"+strings.Join(keys, ",x\n")+",x\n", http.StatusOK, nil)
 	}
 	importPatients("P-101", "P-102")
 	p.addType(`{"name": "referral", "title": "Referral", "kind": "general", "review": "never",
