@@ -32,6 +32,7 @@ func TestTypeEditor_NewTypeReplacesNoNamesake(t *testing.T) {
 	}
 	e.setValue("#title", "Permit")
 	e.save(s, "permit_2")
+	e.expect("409")
 	builtIn, _ := types.Find(types.Shipped(), types.PurchaseOrder)
 	for _, want := range []doc.Type{builtIn, renamed} {
 		if got, err := s.types.Get(t.Context(), want.Name); err != nil || got.Version() != want.Version() {
