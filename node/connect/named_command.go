@@ -25,6 +25,8 @@ type Action struct {
 	Args          string              // in the usage line, such as "NAME URL"; [NAME] is optional
 	Flags         func(*flag.FlagSet) // defines further flags; may be nil
 	Run           func(ctx context.Context, c Call) error
+	// Then, if set, is called after Run has succeeded, and adds to the output of a standard subcommand.
+	Then func(ctx context.Context, c Call) error
 	// Done is the text that pause, resume or rm prints, in which NAME stands for the name of the system.
 	Done string
 }
@@ -113,7 +115,10 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 		omitted := len(strings.Fields(a.Args)) - len(call.Args)
 		if a.Name == rest[0] && omitted >= 0 && omitted <= strings.Count(a.Args, "[") {
 			call.done = a.Done
-			return a.Run(ctx, call)
+			if err := a.Run(ctx, call); err != nil || a.Then == nil {
+				return err
+			}
+			return a.Then(ctx, call)
 		}
 	}
 	return s.UnknownSubcommand()

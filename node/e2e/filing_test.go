@@ -247,6 +247,9 @@ func TestFiling_NewerFilesAreDecidedOnThePage(t *testing.T) {
 		!strings.Contains(held, string(missing)+" missing New/R-2.pdf") {
 		t.Errorf("the command prints %s", held)
 	}
+	if list := p.command("", "connect", "filing", "ls"); !strings.Contains(list, "New/R-2.pdf") {
+		t.Errorf("the list of filings lacks the held files: %s", list)
+	}
 	p.ask(http.MethodPost, "/api/v1/filing/dms/decide", `{"keep": "both", "all": true}`, http.StatusBadRequest, nil)
 	p.ask(http.MethodPost, "/api/v1/filing/dms/decide", `{"keep": "recto", "documents": ["none"]}`, http.StatusNotFound, nil)
 

@@ -116,17 +116,23 @@ func (b bucket) recall(ctx context.Context, f file) (removal, error) { return b.
 
 func (b bucket) test(ctx context.Context) error {
 	u := newUpload(ledgerFolder+"/"+probePrefix+rand.Text(), []byte("test"))
-	var outcome removal
+	var hidden, outcome removal
 	err := inOrder(
 		func() error { return b.publish(ctx, u) },
 		func() error { _, err := b.list(ctx, ledgerFolder); return err },
-		func() error { _, err := b.hide(ctx, u.file); return err }, // as a receiver does
+		func() (err error) { hidden, err = b.hide(ctx, u.file); return err }, // as a receiver does
+		func() (err error) {
+			if hidden.kept != nil {
+				_, err = b.listVersioned(ctx, ledgerFolder)
+			}
+			return err
+		},
 		func() (err error) { outcome, err = b.remove(ctx, u.file); return err },
 	)
 	switch {
 	case s3err.IsDenied(err):
 		return errPermissions
-	case err == nil && outcome.kept != nil && outcome.kept.Until.IsZero():
+	case errors.Is(err, errors.ErrUnsupported), err == nil && outcome.kept != nil && outcome.kept.Until.IsZero():
 		return errVersionPermissions
 	}
 	return err

@@ -15,6 +15,7 @@ import (
 
 // actions are the subcommands for held documents.
 var actions = []connect.Action{
+	{Name: "ls", Then: printAllHeld},
 	{Name: "held", Args: "NAME", Summary: "list the documents whose files are newer than a restored backup", Run: printHeld},
 	{
 		Name: "decide", Args: "NAME IDS", Summary: "decide about held documents; IDS are separated by commas, or all", Run: sendDecision,
@@ -25,6 +26,25 @@ var actions = []connect.Action{
 }
 
 func apiPath(name string) string { return "/api/v1/filing/" + url.PathEscape(name) }
+
+// printAllHeld lists the held documents of all filings. The status names only the first, and only if nothing else fails.
+func printAllHeld(ctx context.Context, c connect.Call) error {
+	var filings []connect.Setup
+	if c.WantsJSON() || c.Client.Call(ctx, http.MethodGet, "/api/v1/filing", nil, &filings) != nil { // the status needs fewer permissions
+		return nil
+	}
+	for _, f := range filings {
+		var held HeldDocuments
+		if c.Client.Call(ctx, http.MethodGet, apiPath(f.Name)+"/held", nil, &held) != nil || len(held.Documents) == 0 {
+			continue // the status shows unreadable settings
+		}
+		_, _ = terminal.Fprintf(c.Out, "\n%s has files that are newer than the restored backup:\n", f.Name)
+		if err := printHeldTable(c, f.Name, held); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 func printHeld(ctx context.Context, c connect.Call) error {
 	var held HeldDocuments
@@ -37,6 +57,10 @@ func printHeld(ctx context.Context, c connect.Call) error {
 	if len(held.Documents) == 0 {
 		return c.PrintIfOK(nil, nil, "no files await a decision")
 	}
+	return printHeldTable(c, c.Args[0], held)
+}
+
+func printHeldTable(c connect.Call, name string, held HeldDocuments) error {
 	w := tabwriter.NewWriter(c.Out, 0, 0, 2, ' ', 0)
 	_, _ = terminal.Fprintf(w, "DOCUMENT\tIN RECTO\tFILED AS\n")
 	for _, d := range held.Documents {
@@ -49,7 +73,7 @@ func printHeld(ctx context.Context, c connect.Call) error {
 	if held.More {
 		_, _ = terminal.Fprintf(w, "\nfurther documents are listed once these are decided")
 	}
-	_, _ = terminal.Fprintf(w, "\nto decide, run: recto connect filing decide %s IDS --keep recto|files\n", c.Args[0])
+	_, _ = terminal.Fprintf(w, "\nto decide, run: recto connect filing decide %s IDS --keep recto|files\n", name)
 	return w.Flush()
 }
 
