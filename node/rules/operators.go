@@ -209,5 +209,8 @@ func (c *compiler) compileIn(n *ast.BinaryNode) (term, error) {
 	if len(equalities) == 0 {
 		return term{}, errUnsupported(array)
 	}
+	if c.negations > 0 && left.kind == kindText {
+		return excludeSimilarTexts(connect(true, equalities), left, array)
+	}
 	return connect(true, equalities), nil
 }

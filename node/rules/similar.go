@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/expr-lang/expr/ast"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/reflist"
 )
@@ -20,6 +22,8 @@ type openKey struct {
 	field   string
 	reading reflist.Reading
 }
+
+const causeSimilar = "The list %s has an entry that may be meant: its key differs only in notation or in one character."
 
 // similarSteps is what one search for similar entries counts against maxSteps.
 const similarSteps = 20
@@ -95,5 +99,28 @@ func (e *evaluation) similarFailure(key openKey, row int) value {
 	case row == reflist.OmittedRow:
 		return unknown("The file of the list %s has this key in a hidden row, or above its entries.", key.list)
 	}
-	return unknown("The list %s has an entry that may be meant: its key differs only in notation or in one character.", key.list)
+	return unknown(causeSimilar, key.list)
+}
+
+// excludeSimilarTexts returns membership, the term of "key in array" under a negation. The returned term has a cause if the
+// key is none of the array's texts, but may stand for one.
+func excludeSimilarTexts(membership, key term, array *ast.ArrayNode) (term, error) {
+	var rows [][]string
+	for _, element := range array.Nodes {
+		if text, ok := element.(*ast.StringNode); ok {
+			rows = append(rows, []string{text.Value})
+		}
+	}
+	texts, err := reflist.New([]string{"key"}, "key", rows)
+	return term{kind: kindBool, eval: func(e *evaluation) value {
+		v := membership.eval(e)
+		if v.cause != "" || v.truth {
+			return v
+		}
+		e.steps += similarSteps
+		if k := key.eval(e); len(texts.Similar(k.text, k.reading)) > 0 {
+			return unknown(causeSimilar, array.String())
+		}
+		return v
+	}}, err
 }

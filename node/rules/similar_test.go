@@ -23,6 +23,9 @@ func TestSimilarEntriesMustPassToo(t *testing.T) {
 		`not (count > 0 and patient in blocked)`:                                   {similar, passes},
 		`(patient in blocked) == false`:                                            {similar, passes},
 		`patient not in blocked or count > 0`:                                      {passes, passes},
+		`patient not in ["004717", "B-2"]`:                                         {similar, passes},
+		`patient not in ["00-4711"]`:                                               {similar, similar},
+		`patient not in ["991234"]`:                                                {passes, passes},
 		`patient in blocked`:                                                       {fails, fails},
 		`count(codes, # in blocked) == 0`:                                          {similar, similar},
 		`count(codes, # in blocked) < 2`:                                           {similar, similar},
@@ -41,7 +44,7 @@ func TestSimilarEntriesMustPassToo(t *testing.T) {
 			if failures := Of(referral(check)).Judge(t.Context(), in); len(failures) > 0 {
 				if got = failures[0].Cause; got == "" {
 					got = fails
-				} else if failures[0].List == "" {
+				} else if failures[0].List == "" && !strings.Contains(check, "in [") {
 					t.Errorf("%s: the failure names no list: %s", check, got)
 				}
 			}
