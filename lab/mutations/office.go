@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/learned/lesson"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // office passes edited words through the services of a node.
@@ -29,10 +31,19 @@ type office struct {
 func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (o *office, err error) {
 	o = &office{reader: r, pages: map[doc.ID]doc.Reading{}}
 	if o.Services, err = memory.Connect(ctx, o, companies); err == nil {
-		o.Decider.Wordings = nil // a wait for a reader would hide the faults of the other checks
+		// A wait for a reader or for a first account would hide the faults of the other checks.
+		o.Decider.Wordings, o.Decider.Ledger = nil, withoutFirstAccounts{o.Decider.Ledger}
 		err = o.SetPaymentSettings(ctx, doc.PaymentSettings{Pays: true})
 	}
 	return o, err
+}
+
+// withoutFirstAccounts is a ledger that does not ask about a supplier's first account.
+type withoutFirstAccounts struct{ decision.Ledger }
+
+// Findings implements decision.Ledger.
+func (l withoutFirstAccounts) Findings(r doc.Record) []doc.ReviewReason {
+	return slices.DeleteFunc(l.Ledger.Findings(r), func(reason doc.ReviewReason) bool { return reason.Code == doc.ReasonFirstAccount })
 }
 
 // upload is a file as the office receives it.

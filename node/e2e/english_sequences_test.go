@@ -47,6 +47,7 @@ func TestEnglishSequences(t *testing.T) {
 		}
 		t.Run(sequence.Name, func(t *testing.T) {
 			m := nodetest.StartReplayer(t, sequence.Name == "arrears", doc.Company{Name: sequence.Site[0], Country: sequence.Site[2]})
+			nodetest.SwitchPaymentsOn(t, m)
 			for _, step := range sequence.Steps {
 				record.Check(t, sequence.Name+"/"+step.File, playSequenceStep(t, m, step))
 			}

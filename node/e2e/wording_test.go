@@ -475,9 +475,10 @@ func TestWording_ErasureRemovesDigests(t *testing.T) {
 	}
 }
 
-// waitsOnlyForReader reports whether nothing but its unread wording keeps r from finishing.
+// waitsOnlyForReader reports whether nothing but its unread wording and its first account keep r from finishing.
 func waitsOnlyForReader(r doc.Record) bool {
-	return slices.Equal(r.ReviewReasons, []doc.ReviewReason{{Code: doc.ReasonUnreadWording}})
+	isOther := func(reason doc.ReviewReason) bool { return !nodetest.IsRoutineQuestion(reason) }
+	return len(r.ReviewReasons) > 0 && !slices.ContainsFunc(r.ReviewReasons, isOther)
 }
 
 // passReader returns r, after a plain approval if r waits only for a reader. Tests of values use it, so that a reader who
