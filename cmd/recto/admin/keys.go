@@ -12,6 +12,8 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -57,19 +59,20 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
 		}
-		printDeadRules(ctx, s, c)
+		printDeadRules(ctx, s, c, "key:"+rest[1])
 		return s.Report(cli.Result{"id": rest[1], "removed": true}, "%s removed\n", rest[1])
 	}
 	return s.UnknownSubcommand()
 }
 
-// printDeadRules warns of the rules of language models that name a user or key that does not exist. No rule may prevent
-// the removal of an account.
-func printDeadRules(ctx context.Context, s cli.Session, c *client.Client) {
+// printDeadRules warns of the rules of language models that name source, a user or key that has just been removed. No rule
+// may prevent the removal of an account.
+func printDeadRules(ctx context.Context, s cli.Session, c *client.Client, source string) {
 	status, _ := c.LLMStatus(ctx) // the caller may have removed its own key; the health checks report the rule too
-	for _, warning := range status.Warnings {
-		if strings.Contains(warning, "@key:") || strings.Contains(warning, "@user:") {
-			terminal.Fprintf(s.Err, "warning: language models: %s\n", warning)
+	for _, rule := range egress.Selectors(status.Settings) {
+		if doc.IsFromSource(rule.Source, source) {
+			const format = "warning: the rule \"%s\" of the language models now restricts all documents and permits nothing: replace or remove it\n"
+			_, _ = terminal.Fprintf(s.Err, format, rule.String())
 		}
 	}
 }

@@ -95,7 +95,7 @@ func removeUser(ctx context.Context, s cli.Session, c *client.Client, name strin
 		}
 	}
 	if err == nil {
-		printDeadRules(ctx, s, c)
+		printDeadRules(ctx, s, c, "user:"+strings.ToLower(name))
 	}
 	return err
 }
