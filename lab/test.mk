@@ -99,7 +99,7 @@ test-root:
 
 SERVERS := pgbouncer rsyslog rsyslog-gnutls dovecot-imapd exim4-daemon-light samba slapd \
 	$(if $(RECTO_POSTGRES)$(wildcard $(foreach v,1[4-9] [2-9][0-9],/usr/lib/postgresql/$(v)/bin/postgres)),,postgresql)
-CLIENTS := chromium chromium-headless-shell curl swaks libnet-ssleay-perl lftp openssh-client rclone smbclient sane-utils sane-airscan
+CLIENTS := chromium chromium-headless-shell curl swaks libnet-ssleay-perl lftp openssh-client rclone fuse3 smbclient sane-utils sane-airscan
 TOOLS   := poppler-utils qpdf python3-openpyxl openssl iproute2 e2fsprogs tesseract-ocr $(addprefix tesseract-ocr-,ell heb kor) jq minisign
 test-deps: compiler
 	$(call require,node python java maven)

@@ -64,7 +64,7 @@ type Named[S any] struct {
 	// Warning, if set, returns what the command prints after it has saved settings that are valid but risky, or "".
 	Warning func(S) string
 	// ExtendPage, if set, adds content to the kind's page. It is called once, with the systems in order of name.
-	ExtendPage func(site Site, systems []SystemState[S], view *ui.SectionPage)
+	ExtendPage func(ctx context.Context, site Site, systems []SystemState[S], view *ui.SectionPage)
 	// Measure computes the metrics in Figures from the state that a system saved with Task.SaveState.
 	Measure func(state json.RawMessage) map[string]float64
 	// LastRuns, if set, returns the latest successful and the latest failed run of a system that works on a

@@ -242,7 +242,7 @@ func (s *namedConnection[S]) ShowTest(r *api.Request, name string, view *ui.Sect
 }
 
 // ListOnPage implements Service.
-func (s *namedConnection[S]) ListOnPage(_ *api.Request, view *ui.SectionPage) error {
+func (s *namedConnection[S]) ListOnPage(r *api.Request, view *ui.SectionPage) error {
 	list, err := s.listSystems()
 	if err != nil {
 		return err
@@ -262,7 +262,7 @@ func (s *namedConnection[S]) ListOnPage(_ *api.Request, view *ui.SectionPage) er
 		view.List = append(view.List, row)
 	}
 	if s.ExtendPage != nil {
-		s.ExtendPage(s.site, systems, view)
+		s.ExtendPage(r.Context(), s.site, systems, view)
 	}
 	return nil
 }

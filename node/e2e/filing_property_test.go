@@ -48,7 +48,11 @@ func (r *filingRun) play(steps int) {
 	}
 	actions := []func(){r.add, r.add, r.add, r.correct, r.correct, r.correct, r.reopen, r.reject, r.join, r.erase}
 	backup := filepath.Join(r.t.TempDir(), "backup.tar")
-	events := map[int]func(){steps / 4: r.pauseLeader, steps / 2: r.killLeader, 2 * steps / 3: func() { r.client.command("", "backup", backup) }}
+	backUp := func() {
+		r.check() // a filing that lags could skip a revision of the backup, and would rightly file it after the restore
+		r.client.command("", "backup", backup)
+	}
+	events := map[int]func(){steps / 4: r.pauseLeader, steps / 2: r.killLeader, 2 * steps / 3: backUp}
 	var order []int
 	for step := 1; step <= steps; step++ {
 		if len(order) == 0 {

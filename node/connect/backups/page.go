@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"context"
 	"encoding/json"
 	"maps"
 	"path/filepath"
@@ -14,7 +15,7 @@ import (
 )
 
 // addBackupLists adds the list of backups of each schedule to the page.
-func addBackupLists(site connect.Site, schedules []connect.SystemState[Schedule], view *ui.SectionPage) {
+func addBackupLists(_ context.Context, site connect.Site, schedules []connect.SystemState[Schedule], view *ui.SectionPage) {
 	view.BackupsDeclined = IsDeclined(site.State)
 	for _, s := range schedules {
 		list := savedBackupList(s)

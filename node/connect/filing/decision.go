@@ -69,7 +69,7 @@ func heldCause(name string, p progress) error {
 }
 
 // undecided returns the held documents of a filing for which no decision is waiting.
-func undecided(site connect.Site, system connect.SystemState[Filing]) (held HeldDocuments) {
+func undecided(ctx context.Context, site connect.Site, system connect.SystemState[Filing]) (held HeldDocuments) {
 	p := decodeProgress(system.State)
 	waiting, _ := decisionsOf(site.State, system.Name).Lookup()
 	if waiting.Adoption != p.Adoption {
@@ -78,7 +78,7 @@ func undecided(site connect.Site, system connect.SystemState[Filing]) (held Held
 	held = HeldDocuments{Documents: []HeldDocument{}, More: p.HasMoreHeld && waiting.Rest == "" && p.Choice == ""}
 	for _, id := range p.Held {
 		if waiting.Choices[id] == "" {
-			_, err := site.Document(context.Background(), id)
+			_, err := site.Document(ctx, id)
 			held.Documents = append(held.Documents, HeldDocument{ID: id, Missing: doc.CodeOf(err) == doc.NotFound})
 		}
 	}
@@ -123,7 +123,7 @@ func saveDecision(ctx context.Context, site connect.Site, name string, d Decisio
 		}
 	}
 	if d.All {
-		for _, held := range undecided(site, system).Documents {
+		for _, held := range undecided(ctx, site, system).Documents {
 			d.Documents = append(d.Documents, held.ID)
 		}
 	}

@@ -18,16 +18,16 @@ type heldList struct {
 }
 
 // addHeldLists adds the held documents of each filing to the page.
-func addHeldLists(site connect.Site, systems []connect.SystemState[Filing], view *ui.SectionPage) {
+func addHeldLists(ctx context.Context, site connect.Site, systems []connect.SystemState[Filing], view *ui.SectionPage) {
 	var lists []heldList
 	for _, system := range systems {
-		held := undecided(site, system)
+		held := undecided(ctx, site, system)
 		total := len(held.Documents)
 		if held.Documents = held.Documents[:min(total, heldOnPage)]; total == 0 {
 			continue
 		}
 		if view.Selected {
-			addFiles(context.Background(), site, system, held.Documents)
+			addFiles(ctx, site, system, held.Documents)
 		}
 		lists = append(lists, heldList{system.Name, held, total})
 	}

@@ -29,7 +29,7 @@ func (c connection) Routes() []api.Route {
 		router.API(api.Route{Method: "GET", Path: "/held", Summary: "List the documents whose files are newer than a restored backup", Answer: HeldDocuments{}},
 			func(r *api.Request, name string) (any, error) {
 				system, err := connect.StoredSystem[Filing](c.site.State, connect.FilingKind, name)
-				held := undecided(c.site, system)
+				held := undecided(r.Context(), c.site, system)
 				addFiles(r.Context(), c.site, system, held.Documents)
 				return held, err
 			}),
