@@ -125,7 +125,7 @@ func (a *pageAudit) fill(p *process) []string {
 		"/keys":                 "name=Accounting&role=reader&days=30",
 		"/retention/country":    "country=DE",
 		"/datev":                "consultant=1001&client=1&year=2026-01-01&expense=4900",
-		"/destinations/backups": "name=nightly&address=" + a.t.TempDir(),
+		"/destinations/backups": "name=nightly&unencrypted=true&address=" + a.t.TempDir(),
 	} {
 		if status := await[int](a.tab, fmt.Sprintf(`fetch(%q, { method: 'POST', body: new URLSearchParams(%q) }).then((r) => r.status)`, path, form)); status != http.StatusOK {
 			a.t.Fatalf("POST %s: status %d", path, status)

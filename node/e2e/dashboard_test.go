@@ -94,7 +94,7 @@ func TestDashboard(t *testing.T) {
 	setup := doc.LLMSetup{Provider: doc.ProviderOpenAI, URL: model.URL, Key: "k", MonthlyLimit: 1e7, Send: doc.SendText}
 	_, err := s.admin.SetUpLLM(t.Context(), setup)
 	s.check(err)
-	s.must(admin, "POST", "/destinations/backups", url.Values{"name": {"nightly"}, "address": {t.TempDir()}}.Encode())
+	s.must(admin, "POST", "/destinations/backups", url.Values{"name": {"nightly"}, "address": {t.TempDir()}, "unencrypted": {"true"}}.Encode())
 	var nodes []*controlledSite
 	for _, m := range site.Members {
 		nodes = append(nodes, atMember(t, site, m))

@@ -161,6 +161,9 @@ func (s wordingStep) correction() doc.Correction {
 	c := doc.Correction{Approve: true}
 	if name, value, ok := strings.Cut(s.answer, "="); ok {
 		c.Fields = map[string]*string{name: &value}
+		if name == "due_total" { // the pages print only the total
+			c.Acknowledge = []doc.ReasonCode{doc.ReasonContradictedEntry}
+		}
 	}
 	return c
 }

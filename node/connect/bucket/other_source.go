@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lifecycle"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -50,7 +51,7 @@ func asDuplicate(r doc.Record, a doc.Arrival) doc.Record {
 	a.ID, a.SHA256, a.Size = r.ID, r.SHA256, r.Size
 	out := doc.Record{
 		Arrival: a, Revision: r.Revision, State: r.State, Reason: r.Reason, UpdatedAt: r.UpdatedAt, Children: r.Children,
-		Role: r.Role, Replaced: r.Replaced, Duplicate: true,
+		Role: r.Role, Replaced: lifecycle.IsReplaced(r), Duplicate: true,
 	}
 	if r.Reason != nil && r.Reason.Detail == doc.DetailRejected {
 		out.Reason = errRejectedElsewhere
