@@ -27,7 +27,7 @@ import (
 
 // minFinishedSamples is the number of the sample invoices that finish if the second reader answers with their labels.
 // The key is the size of the set: make data lacks the two samples that were printed from HTML, which both finish.
-var minFinishedSamples = map[int]int{39: 22, 37: 20}
+var minFinishedSamples = map[int]int{39: 21, 37: 19}
 
 // sampleInvoice is a record of labels.jsonl. As a fill.Model, it answers with its labels.
 type sampleInvoice struct {

@@ -59,7 +59,7 @@ func (h History) Update(r doc.Record, coveringText string) *doc.Wording {
 		return nil
 	}
 	w := doc.Wording{Cause: doc.WordingNotCompared}
-	if res.Wording != nil && (res.Wording.Status != doc.WordingNone || res.Pages == 0) { // earlier releases skipped an e-invoice's pages
+	if res.Wording != nil && (res.Wording.Status != doc.WordingNone || res.Pages == 0) { // no exemption covers pages
 		w = *res.Wording
 	}
 	if r.IsWordingApproved() {

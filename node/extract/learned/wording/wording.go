@@ -32,7 +32,7 @@ type Reading struct {
 	// Words holds all words of the invoice, and Reasons those that may have caused an answer. Both are sorted.
 	Words   []uint32 `json:"words,omitempty"`
 	Reasons []uint32 `json:"reasons,omitempty"`
-	// Marks holds the distinct marks of the invoice. The stored pages of an earlier release may lack graphics.
+	// Marks holds the distinct marks of the invoice.
 	Marks []doc.WordingMark `json:"marks,omitempty"`
 }
 
