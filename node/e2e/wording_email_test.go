@@ -83,9 +83,10 @@ func TestWording_EmailWithKnownInvoice(t *testing.T) {
 		t.Error("the review screen does not show exactly the unread line")
 	}
 	s.must(s.key("admin", ""), "POST", documentPath(email.ID)+"/review", `{"approve":true}`)
-	if email, now := s.processed(email.ID), s.processed(invoice.ID); email.State != doc.StateDone || now.State != doc.StateDone {
-		t.Errorf("after the approval, the email is %s and the invoice is %s", email.State, now.State)
+	if email = s.processed(email.ID); email.State != doc.StateDone {
+		t.Errorf("after the approval, the email is %s", email.State)
 	}
+	site.await(invoice, "done") // its payment was withdrawn while the email waited
 
 	waiting := wordedInvoice(6, askForTransfer, squaredUp)
 	s.upload("waiting.pdf", waiting)

@@ -323,7 +323,7 @@ func TestWording_OnThreeNodes(t *testing.T) {
 	if lines := later.Result.Wording.Lines; len(lines) != 1 || lines[0].Text != squaredUp || lines[0].Page != 1 || lines[0].Box == nil {
 		t.Errorf("got the lines %+v", lines)
 	}
-	s.await(other, "first_invoice")
+	s.await(other, "new_words") // it was decided again when its account was confirmed
 
 	s.post(first, "undo", struct{}{})
 	s.await(same, "not_compared")
