@@ -18,14 +18,14 @@ func (k *Manager) nextErasure(ctx context.Context, rules storedRules, r doc.Rete
 	visit := func(d listing.Entry) bool {
 		own, _ := ruleForType(rules.Retention, d.Type)
 		isDelayed := r.Days > 0 && d.State != doc.StateDone && d.State != doc.StateFailed
-		if at := erasureTime(r, since, d.ReceivedAt); own == r && !isDelayed && (next.IsZero() || at.Before(next)) {
+		if at := erasureTime(r, since, d.Summary); own == r && !isDelayed && (next.IsZero() || at.Before(next)) {
 			if _, isHeld := k.loadHold(d.ID); !isHeld {
 				next = at
 			}
 		}
 		return next.IsZero() || next.After(now)
 	}
-	for horizon := dayLength; r.Erase && next.IsZero() && horizon/2 < maxHorizon; horizon *= 2 {
+	for horizon := dayLength; r.Erase && horizon/2 < maxHorizon; horizon *= 2 {
 		due, ok := dueDocuments(r, since, now.Add(horizon))
 		due.Role = doc.AsDocument
 		for _, due.State = range doc.States {
@@ -36,6 +36,9 @@ func (k *Manager) nextErasure(ctx context.Context, rules storedRules, r doc.Rete
 				return time.Time{}, err
 			}
 		}
+		if !next.IsZero() && !next.After(now.Add(horizon)) {
+			break
+		}
 	}
 	if !next.IsZero() && !next.After(now) {
 		next = nextSweep
@@ -43,14 +46,15 @@ func (k *Manager) nextErasure(ctx context.Context, rules storedRules, r doc.Rete
 	return next, nil
 }
 
-// erasureTime returns the time from which dueDocuments selects a document that arrived at the given time, under the rule r
-// that took effect at since.
-func erasureTime(r doc.RetentionRule, since, arrival time.Time) time.Time {
-	at := retentionEnd(r, arrival)
+// erasureTime returns the time from which a sweep erases d under the rule r, which took effect at since.
+func erasureTime(r doc.RetentionRule, since time.Time, d doc.Summary) time.Time {
+	at := retentionEnd(r, d.ReceivedAt)
 	if r.Days == 0 {
 		at = at.Add(noticePeriod)
+	} else if d.UpdatedAt.After(d.ReceivedAt) { // see isStillNeeded
+		at = retentionEnd(r, d.UpdatedAt)
 	}
-	if first := since.Add(noticePeriod); first.After(at) && (r.Days == 0 || arrival.Before(since)) {
+	if first := since.Add(noticePeriod); first.After(at) && (r.Days == 0 || d.ReceivedAt.Before(since)) {
 		return first
 	}
 	return at

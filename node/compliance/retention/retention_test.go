@@ -263,9 +263,12 @@ func TestForecast_NextErasureAgreesWithThePreview(t *testing.T) {
 		"due with the year": {doc.RetentionRule{Type: "invoice", Years: 9}, day(2020, 1, 1), day(2027, 1, 31)},
 		"due in some years": {doc.RetentionRule{Type: "invoice", Years: 12}, since, day(2030, 1, 31)},
 		"older than a rule": {doc.RetentionRule{Type: "invoice", Days: 7}, since, day(2027, 2, 9)},
+		"finished late":     {doc.RetentionRule{Type: "letter", Days: 7}, since, day(2027, 1, 21)},
 		"no document":       {doc.RetentionRule{Type: "receipt", Years: 1}, since, time.Time{}},
 	} {
-		k, _, _ := site(t)
+		k, fixtures, _ := site(t)
+		k.cfg.Undelivered = func(context.Context, doc.Record) (string, error) { return "", nil }
+		fixtures["late"] = doc.Record{Arrival: doc.Arrival{ID: "late", Type: "letter", ReceivedAt: day(2027, 1, 11)}, State: doc.StateDone, UpdatedAt: day(2027, 1, 14)}
 		c.rule.Erase = true
 		if err := errors.Join(k.Hold(t.Context(), "held", "lawsuit", "user:anna"), k.setRulesAt(t.Context(), doc.Retention{Rules: []doc.RetentionRule{c.rule}}, c.since)); err != nil {
 			t.Fatal(err)
