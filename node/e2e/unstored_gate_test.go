@@ -88,7 +88,10 @@ func TestContradictingEntryNeedsAnAcknowledgement(t *testing.T) {
 			t.Errorf("after %s, the invoice is %s with %v and %+v", body, r.State, r.ReviewReasons, r.Payment)
 		}
 	}
-	for _, entry := range []string{`"due_total":"200.00"`, `"due_total":"288.00"`, `"currency":"USD"`, `"iban":"` + own + `"`, `"iban":"` + germanIBAN(91) + `"`} {
+	for _, entry := range []string{
+		`"due_total":"200.00"`, `"due_total":"288.00"`, `"prepaid_total":"-5000.00"`, `"currency":"USD"`,
+		`"iban":"` + own + `"`, `"iban":"` + germanIBAN(91) + `"`, `"account_number":"20-55-34 70990417"`,
+	} {
 		review(upload(""), `"fields":{`+entry+`}`, true)
 	}
 
@@ -112,6 +115,35 @@ func TestContradictingEntryNeedsAnAcknowledgement(t *testing.T) {
 	review(id, `"fields":{"due_total":"238.00"}`, false)
 	review(upload(""), `"fields":{"due_total":"523.00"},`+acknowledged, false)
 	review(upload("BT /F 11 Tf 72 300 Td (Wie besprochen genuegen uns 188,00 EUR.) Tj ET\n"), `"fields":{"due_total":"188.00"}`, false)
+}
+
+func TestBillsToAChangedAccountAreManualUntilTheChangeIsExported(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := newSiteWithReadInvoice(t)
+	admin := s.key("admin", "")
+	invoice := func(n int) []byte {
+		return testInvoice{number: fmt.Sprint("KW-730", n), date: fmt.Sprintf("%02d.11.2026", n), net: 100 * n, iban: germanIBAN(70)}.pdf()
+	}
+	changed := s.upload("changed.pdf", invoice(2))
+	_, err := s.admin.ResolveBankAccount(t.Context(), changed.ID, doc.AccountResolution{Answer: doc.AccountRight, Asked: "Al"})
+	s.check(err)
+	s.must(admin, "POST", "/api/v1/documents/"+string(changed.ID)+"/review", `{"approve":true}`)
+	s.approved("next.pdf", invoice(3))
+	download := func(bills string) string {
+		return s.must(admin, "GET", "/api/v1/export?template=xero&bills="+bills, "")
+	}
+	if open, manual := download("open"), download("manual"); strings.Contains(open, "KW-730") || !strings.Contains(manual, "KW-7303") {
+		t.Errorf("the open bills are\n%s\nand the manual ones\n%s", open, manual)
+	}
+	if batch := s.must(admin, "POST", "/api/v1/export/batches", `{"template":"xero"}`); strings.Count(batch, `"reason":"manual"`) != 2 {
+		t.Errorf("the batch of open bills is %s", batch)
+	}
+	s.must(admin, "POST", "/api/v1/export/batches", `{"template":"xero","bills":"manual"}`)
+	s.approved("later.pdf", invoice(4))
+	if open := download("open"); !strings.Contains(open, "KW-7304") || strings.Contains(open, "KW-7303") {
+		t.Errorf("after the change was exported, the open bills are\n%s", open)
+	}
 }
 
 func TestAccountingFilesKeepThePaymentInstruction(t *testing.T) {

@@ -25,8 +25,14 @@ import (
 func (s *Service) warnAboutContradictions(ctx context.Context, t doc.Type, words doc.Reading, before doc.Record, after *doc.Result) error {
 	isChanged := func(name string) bool { return !slices.Equal(before.Result.Values(name), after.Values(name)) }
 	isGuarded := func(name string) bool { return t.Name == doc.TypeBooked && decision.IsPaymentField(name) }
+	specs := slices.Clone(t.Fields)
+	for _, f := range after.Fields { // such as a domestic account, which the type does not list
+		if isGuarded(f.Name) && !slices.ContainsFunc(specs, func(spec doc.FieldSpec) bool { return spec.Name == f.Name }) {
+			specs = append(specs, doc.FieldSpec{Name: f.Name, Type: f.Type})
+		}
+	}
 	extracted := before.Result
-	if before.Review != nil && slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return isGuarded(f.Name) && isChanged(f.Name) }) {
+	if before.Review != nil && slices.ContainsFunc(specs, func(f doc.FieldSpec) bool { return isGuarded(f.Name) && isChanged(f.Name) }) {
 		var err error
 		if extracted, err = s.findExtracted(ctx, before); err != nil {
 			return err
@@ -43,7 +49,7 @@ func (s *Service) warnAboutContradictions(ctx context.Context, t doc.Type, words
 	hasNewRole := slices.ContainsFunc(after.LooseAmounts, func(a doc.LooseAmount) bool {
 		return a.AssumedRole != "" && a.Role != "" && a.Role != doc.TotalNote && !slices.Contains(before.Result.LooseAmounts, a)
 	})
-	for _, spec := range t.Fields {
+	for _, spec := range specs {
 		f := lookup.FieldOrZero(after.Fields, spec.Name)
 		followsRole := hasNewRole && totals.IsAmountField(spec.Name) // the reviewer was asked for the role
 		if !isChanged(spec.Name) || followsRole || derive.IsDerived(f) {
@@ -180,11 +186,15 @@ func (e entryCheck) followsFromDeductions(f, old doc.Field) bool {
 	return b.Problem == "" && b.Unexplained == 0 && b.Due() < b.Total
 }
 
-// exceedsTotal reports whether f is a total or an amount due that is on no page, and exceeds both the printed total and
-// its own extracted value old by more than rounding explains.
+// exceedsTotal reports whether f is the total or an amount after it that is on no page, and exceeds both the printed total
+// and its own extracted value old by more than rounding explains.
 func exceedsTotal(f, total, old doc.Field) bool {
 	const maxRounding = 100 // hundredths
-	if f.Name != totals.FieldGross && f.Name != totals.FieldDue || isPrinted(f) || !isCopied(total) {
+	names := []string{
+		totals.FieldGross, totals.FieldWithholding, totals.FieldRetention, totals.FieldCredit, totals.FieldPaid,
+		totals.FieldOf(doc.TotalArrears), totals.FieldDue,
+	}
+	if !slices.Contains(names, f.Name) || isPrinted(f) || !isCopied(total) {
 		return false
 	}
 	return unsignedHundredths(f.Value) > max(unsignedHundredths(total.Value), unsignedHundredths(old.Value))+maxRounding

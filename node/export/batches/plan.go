@@ -176,6 +176,7 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	}
 	p.applyTemplate()
 	decided := p.planner.Decide()
+	p.template.compareBills(decided)
 	p.divide(decided)
 	if !req.All { // the caller asks for repetitions
 		if err := s.checkRestore(ctx, p, past); err != nil {

@@ -8,6 +8,17 @@ import (
 	"github.com/recto-edge/recto/node/result/booking"
 )
 
+// compareBills moves the bills that are manual because of another bill to their file.
+func (t *templateState) compareBills(decided []*booking.Entry) {
+	if t == nil {
+		return
+	}
+	t.isManual = templates.FindManual(t.renderer.Template, decided)
+	for id := range t.isManual {
+		t.files[id] = doc.BillsManual
+	}
+}
+
 // assignFile returns the reason why the planned file leaves out e, and whether the batch mentions e at all. All
 // bills are compared with each other before they are divided between their files. A replaced invoice belongs to
 // the batch of its correction: an earlier record of the replacement would keep the correction out as a repeat.

@@ -22,6 +22,8 @@ type templateState struct {
 	// files holds the file in which each bill belongs, and selected is the file of the batch.
 	files    map[doc.ID]doc.Bills
 	selected doc.Bills
+	// isManual holds the bills that are manual because of another bill.
+	isManual map[doc.ID]bool
 }
 
 // openTemplate returns the template that req names, if any, and sets the type of q and the format of req to the template's.
@@ -119,7 +121,7 @@ func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
 	}
 	err = export.ForEachByID(ctx, plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Query{}, "", func(r doc.Record) error {
 		rows, refusal := p.template.renderer.Rows(r)
-		isMisplaced := templates.FileOf(p.template.renderer.Template, r) != p.template.selected
+		isMisplaced := !p.template.isManual[r.ID] && templates.FileOf(p.template.renderer.Template, r) != p.template.selected
 		if refusal.Reason != "" || isMisplaced { // a tag or another property has changed since the plan
 			return errOutdated
 		}

@@ -127,6 +127,7 @@ func (b *Writer) NewPlanner() *booking.Planner { return &booking.Planner{Period:
 
 // File returns the file for the entries that the planner has decided. Call it once. Errors: TooLarge.
 func (b *Writer) File(decided []*booking.Entry) ([]byte, error) {
+	hasChangedAccount := booking.FindChangedAccounts(decided)
 	for _, planned := range decided {
 		e := b.entries[planned]
 		if f := e.facts; e.Why != "" {
@@ -137,6 +138,7 @@ func (b *Writer) File(decided []*booking.Entry) ([]byte, error) {
 			return nil, errTooManyBookings
 		}
 		for _, row := range e.rows {
+			row.isBlocked = row.isBlocked || hasChangedAccount[e.ID]
 			b.writeBooking(row)
 		}
 	}

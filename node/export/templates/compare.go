@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/result/booking"
@@ -18,6 +19,7 @@ type revision struct {
 }
 
 // decisions holds the reason why a batch would leave out each invoice of a download, or "" if the batch would book it.
+// A bill that FindManual returns has the reason Manual.
 type decisions map[revision]booking.Reason
 
 // reasonFor returns the decision about r. An invoice that has arrived or changed since the comparison is judged on its own.
@@ -28,6 +30,14 @@ func (decided decisions) reasonFor(r doc.Record) booking.Reason {
 	var planner booking.Planner
 	planner.Add(r, nil, false)
 	return planner.Decide()[0].Why
+}
+
+// fileOf returns the file of t in which r belongs.
+func (decided decisions) fileOf(t accounting.ExportTemplate, r doc.Record) doc.Bills {
+	if decided[revision{r.ID, r.Revision}] == Manual {
+		return doc.BillsManual
+	}
+	return FileOf(t, r)
 }
 
 // compareInvoices compares the first limit selected invoices that match q with each other, as a batch does.
@@ -65,9 +75,13 @@ func (d *Download) compareInvoices(ctx context.Context, q doc.Query, limit int) 
 	}
 	decided, entries := make(decisions, len(revisions)), planner.Decide()
 	booking.LeaveOutExported(entries, exported)
+	isManual := FindManual(d.Template, entries)
 	for i, e := range entries {
 		if decided[revisions[i]] = e.Why; e.Why == refused[e.ID] {
 			decided[revisions[i]] = "" // Rows repeats the refusal, with its column
+		}
+		if isManual[e.ID] {
+			decided[revisions[i]] = Manual
 		}
 	}
 	return decided, nil

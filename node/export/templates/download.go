@@ -158,12 +158,12 @@ func (d *Download) render(r doc.Record, decided decisions) ([][]export.Cell, Ref
 	} else if why := decided[revision{r.ID, r.Revision}]; reason == "" && (why == booking.Replaced || why == booking.Exported) {
 		reason = why
 	}
-	if reason != "" {
+	if reason != "" && reason != Manual {
 		return nil, Refusal{Reason: reason}
 	}
 	rows, refusal := d.Rows(r)
 	if refusal.Reason == "" && !d.selectsOtherFile() {
-		refusal.Reason = ReasonForFile(FileOf(d.Template, r))
+		refusal.Reason = ReasonForFile(decided.fileOf(d.Template, r))
 	}
 	return rows, refusal
 }
@@ -204,7 +204,7 @@ func (d *Download) walk(ctx context.Context, q doc.Query, decided decisions, vis
 		return err
 	}
 	return export.ForEach(ctx, d.documents, q, d.selection.IDs, func(r doc.Record) error {
-		if d.selectsOtherFile() && FileOf(d.Template, r) != d.selection.Bills {
+		if d.selectsOtherFile() && decided.fileOf(d.Template, r) != d.selection.Bills {
 			return nil
 		}
 		rows, refusal := d.render(r, decided)

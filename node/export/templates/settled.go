@@ -43,6 +43,14 @@ func FileOf(t accounting.ExportTemplate, r doc.Record) doc.Bills {
 	return doc.BillsOpen
 }
 
+// FindManual returns the bills among decided that are manual for t because of another bill, whatever FileOf returns.
+func FindManual(t accounting.ExportTemplate, decided []*booking.Entry) map[doc.ID]bool {
+	if !SeparatesBills(t) || hasColumn(t, accountSource) {
+		return nil
+	}
+	return booking.FindChangedAccounts(decided)
+}
+
 // ReasonForFile returns the reason why the file of open bills leaves out a bill of the given file, or "".
 func ReasonForFile(file doc.Bills) booking.Reason {
 	return map[doc.Bills]booking.Reason{doc.BillsSettled: Settled, doc.BillsManual: Manual}[file]

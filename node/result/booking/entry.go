@@ -45,6 +45,10 @@ type Entry struct {
 	repeats doc.ID
 	// replacedInReview is set if a reviewer answered that the invoice corrects another one, which was then rejected.
 	replacedInReview bool
+	// account is the account to which the invoice is to be transferred, if any. changesAccount is set if a reviewer
+	// confirmed it as the supplier's changed account.
+	account        string
+	changesAccount bool
 	// exported is set if an earlier batch contains the invoice.
 	exported bool
 	// replacedEarlier is set if an earlier batch contains a correction in place of the invoice.
@@ -89,6 +93,10 @@ func (e *Entry) describeInvoice(r doc.Record) {
 	e.fiscalID, e.preceding = identity.FiscalKey(v.Value("fiscal_id")), v.Value("preceding_invoice")
 	e.replacedInReview = len(identity.Answered(r, doc.TwinCorrection)) > 0
 	b := Of(v)
+	if b.Payment.Method == doc.PayByTransfer && !v.Facts.Credit {
+		e.account = b.Payment.Account
+	}
+	e.changesAccount = r.Paid != nil && r.Paid.Answer == doc.AccountRight && !r.Paid.First
 	if e.cents, _ = v.parse(v.Signed(v.FactField("gross"), totals.BeforeDeductions(v.Result))); v.inThousandths {
 		e.cents /= 10 // only to match refunds; such an invoice is never booked
 	}

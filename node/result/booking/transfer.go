@@ -29,3 +29,21 @@ func HasOtherPayee(r doc.Record) bool {
 	isAssigned := payee != "" && !masterdata.RelatedNames(payee, r.Result.Facts().Vendor)
 	return isChanged || isAssigned || slices.Contains(payment.Of(r.Result).Unverified, payment.MemberAccount) || payment.Judge(r.Result).HasOtherPayee
 }
+
+// FindChangedAccounts returns the invoices among decided that are to be paid to an account whose change is part of the
+// same export. The accounting software still has the former account when it imports them.
+func FindChangedAccounts(decided []*Entry) map[doc.ID]bool {
+	booked := slices.DeleteFunc(slices.Clone(decided), func(e *Entry) bool { return e.Why != "" || e.account == "" })
+	found := map[doc.ID]bool{}
+	for _, change := range booked {
+		if !change.changesAccount {
+			continue
+		}
+		for _, e := range booked {
+			if masterdata.SameAccount(e.account, change.account) {
+				found[e.ID] = true
+			}
+		}
+	}
+	return found
+}
