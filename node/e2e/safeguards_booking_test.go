@@ -144,7 +144,7 @@ func (b *bookingRun) follow(what string, id doc.ID) {
 		}
 		b.readAs[facts.Gross][invoice] = true
 	}
-	line := fmt.Sprintf("%s %.6s: %s %s %d %q %s", what, id, r.State, r.Kind(), invoice, facts.Number, facts.Gross)
+	line := fmt.Sprintf("%s %.6s: %s %s %d %q %s+%s=%s", what, id, r.State, r.Kind(), invoice, facts.Number, facts.Net, facts.Tax, facts.Gross)
 	for _, reason := range r.ReviewReasons {
 		if !strings.Contains(line, " "+string(reason.Code)) {
 			line += " " + string(reason.Code)

@@ -79,11 +79,12 @@ func (p *paymentRun) setUp() {
 	p.documents, p.touched = nil, nil // the random steps leave these two documents alone
 }
 
-// finishOriginal uploads the original invoice, which finishes by itself, and then has a bulk approval finish it again.
+// finishOriginal uploads the original invoice, approves its wording, and then has a bulk approval finish it again.
 // Few other documents wait for so little that a bulk approval succeeds.
 func (p *paymentRun) finishOriginal() {
 	d := p.track("original", sampleFile{content: originalInvoice.pdf(), printed: amountsWithTax(originalInvoice.net)})
 	documents := []*trackedDocument{d}
+	p.request("approve", d.path("review"), `{"approve":true,"seen":[]}`, documents, func(outcome) {})
 	p.request("reopen", d.path("reopen"), `{}`, documents, func(outcome) {})
 	p.request("bulk approve", "/many/approve", bulkForm(documents).Encode(), documents, func(outcome) {})
 	p.undoInBulk(documents)
