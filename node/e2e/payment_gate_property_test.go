@@ -94,7 +94,7 @@ func startGateRun(t *testing.T, postgres *postgrestest.Server, seed uint64) *gat
 	}
 	original := invoice(gateSuppliers[0], "Please pay by bank transfer.", 0)
 	for i, content := range []string{
-		original, original + "\nThank you for your order.\n",
+		original, original + "\n\n",
 		invoice(gateSuppliers[1], "Amount due: see above. 50% deposit received", 0), invoice(gateSuppliers[2], "Payment method: Cash on delivery", 0),
 		invoice(gateSuppliers[3], "This invoice will be collected by direct debit.", 0), invoice(gateSuppliers[4], "", 7),
 		withoutItems(invoice(gateSuppliers[5], "", 0)), strings.Replace(invoice(gateSuppliers[6], "", 0), "Fitting kit          1 ", "Fitting kit          3 ", 1),

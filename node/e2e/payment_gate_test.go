@@ -81,7 +81,7 @@ func TestPaymentGate_Outputs(t *testing.T) {
 	const account = "IBAN: GB82 WEST 1234 5698 7654 32"
 	kept, rejected := s.putApproved("kept.txt", invoice(30, account)), s.putApproved("rejected.txt", invoice(31, account))
 	rejected = s.mustSend(http.MethodPost, "/documents/"+rejected.text("id")+"/reject", plainJSON{"reason": "other"})
-	duplicate := s.put("duplicate.txt", invoice(30, account+"\nThank you for your order."), "")
+	duplicate := s.put("duplicate.txt", invoice(30, account)+"\n\n", "")
 	moved := s.put("moved.txt", invoice(32, "IBAN: GB29 NWBK 6016 1331 9268 19"), "")
 	_, file := s.request(http.MethodGet, "/export?type=invoice", "", "")
 	rows, err := parseCSV(file)

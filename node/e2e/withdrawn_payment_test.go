@@ -174,6 +174,18 @@ func TestWithdrawal_EmailAndCopy(t *testing.T) {
 	s.post(cancelled, "duplicates", doc.DuplicateResolution{Answer: doc.TwinSame})
 	s.awaitReasons(invoice)
 
+	const stamp = "q .8 .1 .1 RG 4 w 110 170 m 230 290 l 230 170 l 110 290 l h S Q\n"
+	for _, content := range [][]byte{
+		wordedInvoice(1, askForTransfer, "Paid in full by card. Thank you."), wordedInvoice(1, askForTransfer, "Superseded. Please disregard."),
+		pageWithDrawing(stamp, wordedLines(1, askForTransfer)...),
+	} {
+		changed := s.upload("changed.pdf", content)
+		s.wantWithheld(invoice)
+		s.awaitReasons(invoice, doc.ReasonWaitingCopy)
+		s.post(changed, "duplicates", doc.DuplicateResolution{Answer: doc.TwinSame, Of: invoice.ID})
+		s.awaitReasons(invoice)
+	}
+
 	early := s.upload("early.pdf", wordedInvoice(2, askForTransfer, "This invoice has been cancelled."))
 	original := s.upload("original.pdf", wordedInvoice(2, askForTransfer))
 	s.wantReasons(original, doc.ReasonWaitingCopy)

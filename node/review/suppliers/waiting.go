@@ -2,6 +2,7 @@ package suppliers
 
 import (
 	"context"
+	"fmt"
 	"reflect"
 	"slices"
 
@@ -19,6 +20,7 @@ type waitingDocument struct {
 	isEmail  bool
 	// What a copy says about the payment.
 	isCancelled, isPaid, hasUnreadEmail bool
+	unread                              []string // the result of listWording, if its wording is unread
 
 	awaitsDocument bool        // it waits for an email or a copy
 	payee          string      // the first account for whose confirmation it waits, or ""
@@ -70,9 +72,12 @@ func subjectsOfEmail(r doc.Record) (subjects []string) {
 // nothing. A cancelled one also concerns an original that is not finished yet, and so is no suspected duplicate.
 func (w *waitingDocument) describeCopy(r doc.Record) {
 	w.isCancelled = slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.Code == doc.HoldCancelled })
-	w.isPaid = instruction.Judge(r.Result).Method == doc.PayNothing
+	w.isPaid = suggestsPayment(r.Result)
 	w.hasUnreadEmail = r.Result.Wording.IsUnread() && r.Result.Wording.EmailLines > 0 && r.Result.Wording.Cause == doc.WordingNewWords
-	if !w.isCancelled && !w.isPaid && !w.hasUnreadEmail {
+	if r.HasUnresolvedDuplicate() && r.Result.Wording.IsUnread() {
+		w.unread = listWording(r.Result.Wording)
+	}
+	if !w.isCancelled && !w.isPaid && !w.hasUnreadEmail && len(w.unread) == 0 {
 		return
 	}
 	for _, t := range r.Twins {
@@ -85,10 +90,47 @@ func (w *waitingDocument) describeCopy(r doc.Record) {
 	}
 }
 
-// changesPaymentOf reports whether the copy w says something about the payment that its original r does not.
+// suggestsPayment reports whether the invoice res states or suggests that it has been paid, whatever a reviewer has answered.
+func suggestsPayment(res *doc.Result) bool {
+	isNothingDue := instruction.Proposed(res).Method == doc.PayNothing && !instruction.IsMethodChosen(res)
+	return isNothingDue || instruction.Judge(res).Method == doc.PayNothing || instruction.IsHinted(res) ||
+		slices.ContainsFunc(res.Holds, func(h doc.ReviewHold) bool { return h.Warning == doc.WarnPaymentUnconfirmed })
+}
+
+// listWording returns a sorted key for each word and each mark of w, which no earlier invoice accounts for.
+func listWording(w *doc.Wording) (keys []string) {
+	for _, line := range w.Lines {
+		keys = append(keys, line.Words...)
+	}
+	for _, m := range w.Marks {
+		keys = append(keys, fmt.Sprintf("%s %d %v %x", m.Kind, m.Page, m.Place, m.Pattern))
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// changesPaymentOf reports whether the copy w says something that its original r does not, and that may change the payment.
+// Any unread word or mark may.
 func (w *waitingDocument) changesPaymentOf(r doc.Record) bool {
-	return w.hasUnreadEmail || w.isCancelled && !r.Result.HasHold(doc.HoldCancelled) ||
-		w.isPaid && instruction.Judge(r.Result).Method != doc.PayNothing
+	return w.hasUnreadEmail || w.cancels(r) || w.isPaid && !suggestsPayment(r.Result) || w.addsWordingTo(r.Result.Wording)
+}
+
+// cancels reports whether the copy w is cancelled, and its original r is not.
+func (w *waitingDocument) cancels(r doc.Record) bool {
+	return w.isCancelled && !r.Result.HasHold(doc.HoldCancelled)
+}
+
+// addsWordingTo reports whether the copy w has unread words or marks that its original lacks. That is unknown if the
+// original has no text, as an e-invoice may, or if its wording is not recorded completely. original may be nil.
+func (w *waitingDocument) addsWordingTo(original *doc.Wording) bool {
+	if original == nil || original.Status == doc.WordingNone || original.Cause == doc.WordingNotCompared || original.MoreLines > 0 {
+		return false
+	}
+	known := listWording(original)
+	return slices.ContainsFunc(w.unread, func(key string) bool {
+		_, isKnown := slices.BinarySearch(known, key)
+		return !isKnown
+	})
 }
 
 // waitingDocuments holds the waitingDocument of each document that has one. It is part of the history.
@@ -149,7 +191,7 @@ func (b *Service) waitingReasons(r doc.Record) (reasons []doc.ReviewReason) {
 		switch {
 		case w.isEmail:
 			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonWaitingEmail, Value: string(ids[i])})
-		case w.changesPaymentOf(r) && (slices.Contains(w.subjects, subjectByID(r.ID)) || b.isOpenCopy(r, ids[i])):
+		case slices.Contains(w.subjects, subjectByID(r.ID)) && w.changesPaymentOf(r), w.cancels(r) && b.isOpenCopy(r, ids[i]):
 			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonWaitingCopy, Value: string(ids[i])})
 		}
 	}
