@@ -121,3 +121,18 @@ func TestConflict_ApprovalCoversNoUnseenHoldOrType(t *testing.T) {
 		})
 	}
 }
+
+func TestReview_SaysThatAnApprovedDocumentStillWaits(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t)
+	c.do("have the node keep the document for an email", chromedp.Evaluate[chromedp.Void](`{
+		const send = window.fetch;
+		window.fetch = async (to, how) => {
+			const response = await send(to, how);
+			if (how?.method !== 'POST' || !to.endsWith('/review')) return response;
+			return Response.json({ ...await response.json(), state: 'review', review_reasons: [{ code: 'waiting_email' }] });
+		};
+	}`))
+	c.approve(c.current())
+	c.until("the screen says so", `document.querySelector('[data-ask]').innerText.includes('still waits')`)
+}

@@ -13,17 +13,30 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
-// TestScreen_ShowsWhatIsStored compares what the pages say with what the node stores. The cases share a node, and the
-// later ones change its settings.
-func TestScreen_ShowsWhatIsStored(t *testing.T) {
+// These tests compare what the pages say with what the node stores. The cases of a test share a node.
+
+func TestScreen_Drafts(t *testing.T) {
 	t.Parallel()
 	c := openReviewScreen(t, "admin")
-	for _, check := range []func(){
-		c.checkCancelledEntries, c.checkOutdatedDraft, c.checkReopening, c.checkTypedIdentifier, c.checkSaveIndicator,
-		c.checkLeavingForms, c.checkRetentionDialog, c.checkOverrulingWithCorrection,
-	} {
-		check()
-	}
+	c.checkCancelledEntries()
+	c.checkOutdatedDraft()
+	c.checkTypedIdentifier()
+}
+
+func TestScreen_Decisions(t *testing.T) {
+	t.Parallel()
+	c := openReviewScreen(t, "admin")
+	c.checkReopening()
+	c.checkSaveIndicator()
+	c.checkOverrulingWithCorrection()
+}
+
+func TestScreen_SettingsForms(t *testing.T) {
+	t.Parallel()
+	c := openReviewScreen(t, "admin")
+	c.site.finish(testInvoice{number: "C-100"})
+	c.checkLeavingForms()
+	c.checkRetentionDialog()
 }
 
 // expectPrompts checks how often pages have asked before they were left, since the last call.
@@ -96,6 +109,7 @@ func (c reviewScreen) checkOutdatedDraft() {
 	c.site.check(err)
 
 	c.edit(id)
+	c.shows(`[data-draft-conflict][open] h2`, "A program with an API key has changed")
 	c.shows(`[data-draft-conflict][open] td:nth-of-type(1)`, "2032")
 	c.shows(`[data-draft-conflict][open] td:nth-of-type(2)`, "2031")
 	c.click(`[data-draft-conflict] [value=discard]`)

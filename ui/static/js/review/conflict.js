@@ -67,7 +67,8 @@ export async function showRefusal(entry, reason) {
   await showModal(dialog);
 }
 
-const authorOf = (record) => record.by.replace(/^\w+:/, '');
+// authorOf names who made a revision. The ID of a key would mean nothing to a reviewer.
+export const authorOf = ({ by }) => (by.startsWith('key:') ? text('js.by_api_key') : by.replace(/^\w+:/, ''));
 
 // showModal shows a dialog, and returns the value of the button that closed it.
 export async function showModal(dialog) {

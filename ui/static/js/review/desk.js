@@ -492,10 +492,11 @@ function onClick(e) {
   if (e.target.closest('[data-close-table]')) toggleTable();
 }
 
+// stillWaits reports whether an approved document waits for more than a second approval.
+const stillWaits = (record) => (record?.review_reasons ?? []).some(({ code }) => code !== 'second_approval');
+
 // isInterrupted reports whether an approved document still needs its reviewer because a language model answered first.
-function isInterrupted({ entry, body }) {
-  return body?.revision > entry.body.revision + 1 && (body.review_reasons ?? []).some((reason) => reason.code !== 'second_approval');
-}
+const isInterrupted = ({ entry, body }) => body?.revision > entry.body.revision + 1 && stillWaits(body);
 
 // hasOpenQuestion reports whether a document has a question that no approval answers.
 function hasOpenQuestion(record) {
@@ -533,6 +534,8 @@ async function hear(news) {
     } else if (hasOpenQuestion(news.body) && !news.entry.needsColleague) {
       await queue.again(news.entry.id, wishOf(desk));
       ask(text('js.question_returned', news.entry.name));
+    } else if (stillWaits(news.body)) {
+      ask(text('js.still_waits', news.entry.name));
     }
     recordContradictions(news.entry, news.body);
     if (news.entry.id !== desk.dataset.doc) showContradictions(desk.dataset.doc);

@@ -1,7 +1,7 @@
 // Decides what becomes of a stored draft when its document is opened. If the document has changed meanwhile, the
 // reviewer compares the values and chooses.
 import { text } from '../texts.js';
-import { showComparison, showModal } from './conflict.js';
+import { authorOf, showComparison, showModal } from './conflict.js';
 import { describeForm, isChangedByThem } from './differences.js';
 import * as drafts from './drafts.js';
 import { docksOf } from './grid.js';
@@ -55,7 +55,7 @@ async function findChanges(desk, draft) {
   const byPerson = revisions.findLast(({ revision, by }) => revision > accepted.revision && revision <= now.revision && !systemAuthors.includes(by));
   return {
     isConflict: Boolean(byPerson) || drafts.editedNames(draft).some((name) => isChangedByThem({ seen: accepted, now }, name)),
-    author: byPerson?.by.replace(/^\w+:/, ''),
+    author: byPerson && authorOf(byPerson),
     unchangedTables: (draft.tables ?? []).map(({ name }) => name).filter((name) => !isChangedByThem({ seen, now }, name)),
   };
 }
