@@ -88,7 +88,7 @@ func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Readi
 			fs = slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == spec.Name })
 		}
 	}
-	fs = withoutReassignedDeductions(t, fs)
+	fs = r.withLearnedDeduction(t, withoutReassignedDeductions(t, fs))
 	fs = r.withoutLearnedPayment(t, fs)
 	if len(r.match.Samples) > 0 {
 		r.changes = r.match.Compare(template.Document{Type: t, Hints: r.page.Hints, Fields: fs, Known: r.knownText(fs)}, reading)

@@ -62,6 +62,19 @@ func withoutReassignedDeductions(t doc.Type, fs []doc.Field) []doc.Field {
 	})
 }
 
+// withLearnedDeduction returns fs with its payment as another kind of deduction, if a reviewer has entered an amount under
+// the same label as that kind. The rules take any deduction with an unknown label for a payment.
+func (r *reader) withLearnedDeduction(t doc.Type, fs []doc.Field) []doc.Field {
+	if t.Name != doc.TypeBooked || len(r.match.Samples) == 0 {
+		return fs
+	}
+	f := fieldNamed(fs, totals.FieldPaid)
+	if f.Name = r.match.FindDeduction(t, fs, f); f.Name == "" || fieldNamed(fs, f.Name).Value != "" {
+		return fs
+	}
+	return setField(t, slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == totals.FieldPaid }), f)
+}
+
 // isSameDeduction reports whether a and b are payments or deductions of the same amount.
 func isSameDeduction(t doc.Type, a, b doc.Field) bool {
 	isDeduction := func(f doc.Field) bool { return f.Name == totals.FieldPaid || totals.IsDeductionField(t, f.Name) }

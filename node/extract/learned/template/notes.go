@@ -170,8 +170,35 @@ func (m *Match) FindBreakdown(t doc.Type, fs []doc.Field, amounts []doc.LooseAmo
 // FindLabel returns the name, as in doc.Result.Models, of an approval that had an amount near its total under the same
 // label as amount, or "". fs are the fields of a document of type t.
 func (m *Match) FindLabel(t doc.Type, fs []doc.Field, amount doc.Field) string {
-	if amount.Box == nil {
+	label, ok := m.labelAt(t, fs, amount)
+	for _, s := range m.Samples {
+		if ok && slices.Contains(s.Amounts, label) {
+			return ModelPrefix + s.Digest()
+		}
+	}
+	return ""
+}
+
+// FindDeduction returns the field of the deduction, such as a retention, that the label of amount stood for on the
+// latest sample with that label. It returns "" unless that deduction alone led from the sample's total to its amount due.
+func (m *Match) FindDeduction(t doc.Type, fs []doc.Field, amount doc.Field) string {
+	label, ok := m.labelAt(t, fs, amount)
+	i := slices.IndexFunc(m.Samples, func(s *Sample) bool { return ok && slices.Contains(s.Amounts, label) })
+	if i < 0 {
 		return ""
+	}
+	s := m.Samples[i]
+	deductions := slices.DeleteFunc(slices.Clone(totals.DeductionFields()), func(name string) bool { return s.amount(name) == 0 })
+	if len(deductions) != 1 || s.amount(totals.FieldPaid) != 0 || len(s.DueTerms) != 1 || s.DueTerms[0].Label != label {
+		return ""
+	}
+	return deductions[0]
+}
+
+// labelAt returns the label of amount. It returns false unless amount is printed near the total in fs.
+func (m *Match) labelAt(t doc.Type, fs []doc.Field, amount doc.Field) (hash, bool) {
+	if amount.Box == nil {
+		return 0, false
 	}
 	names := amountFieldsOf(t)
 	near, _ := m.page.amountsNear(lookup.FieldOrZero(fs, names.total).Value, lookup.FieldOrZero(fs, names.due).Value)
@@ -179,15 +206,10 @@ func (m *Match) FindLabel(t doc.Type, fs []doc.Field, amount doc.Field) string {
 		return doc.LooseAmount{Page: amount.Page, Box: *amount.Box}.IsAt(m.page.pageNumber(at.page), at.row.BoxOf(at.at))
 	})
 	if first < 0 {
-		return ""
+		return 0, false
 	}
 	label, _ := m.page.amountLabel(near[first])
-	for _, s := range m.Samples {
-		if slices.Contains(s.Amounts, label) {
-			return ModelPrefix + s.Digest()
-		}
-	}
-	return ""
+	return label, true
 }
 
 // FindRepeat is like FindLabel for an amount that equals a part of the calculation, and so varies with it. It returns ""
