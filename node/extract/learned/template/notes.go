@@ -188,7 +188,7 @@ func (m *Match) FindDeduction(t doc.Type, fs []doc.Field, amount doc.Field) stri
 		return ""
 	}
 	s := m.Samples[i]
-	deductions := slices.DeleteFunc(slices.Clone(totals.DeductionFields()), func(name string) bool { return s.amount(name) == 0 })
+	deductions := slices.DeleteFunc(totals.DeductionFields(), func(name string) bool { return s.amount(name) == 0 })
 	if len(deductions) != 1 || s.amount(totals.FieldPaid) != 0 || len(s.DueTerms) != 1 || s.DueTerms[0].Label != label {
 		return ""
 	}
