@@ -78,7 +78,7 @@ func printHeldTable(c connect.Call, name string, held HeldDocuments) error {
 }
 
 func sendDecision(ctx context.Context, c connect.Call) error {
-	d := Decision{Keep: c.Flag("keep"), All: c.Args[1] == "all"}
+	d := HeldDecision{Keep: c.Flag("keep"), All: c.Args[1] == "all"}
 	for _, id := range connect.SplitList(c.Args[1]) {
 		if !d.All {
 			d.Documents = append(d.Documents, doc.ID(id))

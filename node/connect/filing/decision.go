@@ -31,8 +31,8 @@ type HeldDocument struct {
 	File string `json:"file,omitempty"`
 }
 
-// Decision decides about held documents.
-type Decision struct {
+// HeldDecision decides about held documents.
+type HeldDecision struct {
 	// Keep is recto, to make the files match Recto, or files, to leave them.
 	Keep      string   `json:"keep"`
 	Documents []doc.ID `json:"documents,omitempty"`
@@ -108,7 +108,7 @@ func addFiles(ctx context.Context, site connect.Site, system connect.SystemState
 }
 
 // saveDecision stores a decision for the leader. Errors: Invalid; NotFound if a document is not held.
-func saveDecision(ctx context.Context, site connect.Site, name string, d Decision) error {
+func saveDecision(ctx context.Context, site connect.Site, name string, d HeldDecision) error {
 	system, err := connect.StoredSystem[Filing](site.State, connect.FilingKind, name)
 	if err != nil {
 		return err

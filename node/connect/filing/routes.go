@@ -13,7 +13,7 @@ import (
 // Routes adds the routes for held documents to those that every kind has.
 func (c connection) Routes() []api.Route {
 	const action, summary = "filing.decide", "Decide about files that are newer than a restored backup"
-	decide := func(r *api.Request, name string, d Decision) error {
+	decide := func(r *api.Request, name string, d HeldDecision) error {
 		documents := "all"
 		if !d.All {
 			documents = fmt.Sprint(d.Documents)
@@ -33,10 +33,12 @@ func (c connection) Routes() []api.Route {
 				addFiles(r.Context(), c.site, system, held.Documents)
 				return held, err
 			}),
-		router.API(api.Route{Method: "POST", Path: "/decide", Action: action, Summary: summary, Body: Decision{}},
-			func(r *api.Request, name string) (any, error) { return nil, decide(r, name, *r.Input().(*Decision)) }),
+		router.API(api.Route{Method: "POST", Path: "/decide", Action: action, Summary: summary, Body: HeldDecision{}},
+			func(r *api.Request, name string) (any, error) {
+				return nil, decide(r, name, *r.Input().(*HeldDecision))
+			}),
 		router.Form("/decide", action, summary, func(r *api.Request, name string, form url.Values, _ *ui.SectionPage) error {
-			d := Decision{Keep: form.Get("keep"), All: form.Get("document") == "all"}
+			d := HeldDecision{Keep: form.Get("keep"), All: form.Get("document") == "all"}
 			if !d.All {
 				d.Documents = []doc.ID{doc.ID(form.Get("document"))}
 			}

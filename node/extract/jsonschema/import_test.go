@@ -65,6 +65,7 @@ func TestImportKeepsWhatASchemaCannotState(t *testing.T) {
 	stored.TwoFrom, stored.TwoFromByCurrency, stored.OpenKeys = "5000", map[string]string{"CZK": "120000"}, true
 	stored.AlwaysAsk, stored.Kind, stored.Instructions, stored.DueWithin = true, doc.TypeKindGeneral, "Read the stamp.", "2d"
 	stored.Places, stored.Rules = []doc.FieldPlace{{}}, []doc.Rule{{Check: "total > 0", Message: "No total."}}
+	stored.IdentifiedBy = []string{"total"}
 	code := &stored.Fields[2]
 	code.Labels, code.Pattern, code.Hint, code.Optional = []string{"Kennung"}, `^\d+$`, "top", true
 	stored.Fields[3].Columns[0].Labels = []string{"Fach"}

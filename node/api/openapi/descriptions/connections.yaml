@@ -376,7 +376,7 @@ schemas:
       id: ID of the document.
       missing: Whether Recto lacks the document.
       file: Path under which the document is filed. Missing if the files were withdrawn, or if the destination cannot be read.
-  filing.Decision:
+  filing.HeldDecision:
     description: A decision about files that are newer than what Recto holds. The leader carries it out within seconds.
     properties:
       keep: "What applies: recto, which changes the files to match and removes those of a missing document, or files, which leaves them."

@@ -39,9 +39,6 @@ schemas:
   reflist.UnreadableCells:
     description: The cells of a column that are not empty, but have no value of its type.
     properties:
-      column: Name of the column.
-      type: Type of the column.
-      notation: Notation of the column. If it is ambiguous, choose it with column_formats.
       count: Number of such cells.
       lines: Line numbers of the first of them.
   reflist.Access:
