@@ -89,6 +89,9 @@ func read(content []byte, o reflist.ImportOptions, d defaults) (*reflist.List, r
 	if isEntry(out.Headings, out.First, key) {
 		return nil, reflist.Import{}, doc.Errorf(doc.Invalid, "line %d holds an entry where the headings are expected: add a row that names the columns", heading.Line)
 	}
+	if hasRepeatedBlocks(out.Headings) {
+		return nil, reflist.Import{}, doc.Errorf(doc.Invalid, "line %d repeats its headings, so the entries stand side by side: put them one below the other", heading.Line)
+	}
 	chosen, err := resolveFormats(o.Formats, out)
 	if err != nil {
 		return nil, out, err

@@ -57,6 +57,7 @@ func TestRead_Refusals(t *testing.T) {
 		"no,name,least,note\n1,a,1,200.00,\n2,b,300.00,\n":             "more cells than headings in these lines: 2.",
 		"no,name,least,note\n1,a,1,200.00,\n":                          "more cells than headings in these lines: 2.",
 		"Name\nRoth, Eva\nsecret, Maeve\nHolm, Jon\n":                  "line 1 may be a title",
+		"no,name,,no,name\n1,a,,2,secret\n":                            "side by side",
 		"no,name\nP-1,a\nP–1,b\n":                                      "same key: 2 = 3.",
 		"no,name\n":                                                    "no entries",
 		"no\n" + strings.Repeat("1\n", MaxRows+1):                      "more than 200000 rows",

@@ -125,3 +125,9 @@ func fillMergedCells(rows []list.Row) error {
 	}
 	return nil
 }
+
+// hasRepeatedBlocks reports whether headings consists of the same headings several times.
+func hasRepeatedBlocks(headings []string) bool {
+	width := 1 + slices.Index(headings[1:], headings[0])
+	return width > 0 && headings[0] != "" && slices.Equal(headings, slices.Repeat(headings[:width], len(headings)/width))
+}

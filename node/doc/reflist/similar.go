@@ -3,6 +3,7 @@ package reflist
 import (
 	"iter"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -38,6 +39,7 @@ const lookalikes = "06 08 09 17 38 56 68 89 0d 0q 2z 5s 6g 8b 9g ce hn il oq uv"
 type similarIndex struct {
 	bySkeleton map[string][]int
 	byVariant  map[string][]int // by the results of variants, and by the skeletons of omitted texts
+	byPart     map[string][]int // by the results of parts
 	alphabet   []rune           // of the skeletons
 
 	hasOneLength bool // all skeletons have the same length
@@ -49,14 +51,16 @@ type similarIndex struct {
 	isDense bool
 }
 
-// Similar returns the other rows that key may stand for: those whose key differs only in notation or, unless the key is
-// verified, in one character. In a dense list, that character must be one that the given kind of reading can get wrong.
+// Similar returns the other rows that key may stand for: those whose key differs only in notation, in an addition such
+// as a title or, unless the key is verified, in one character. In a dense list, that character must be one that the given kind of reading can get wrong.
 // The first call builds an index. Later calls take the same time for a list of any length.
 func (l *List) Similar(key string, reading Reading) (rows []int) {
 	x, own := l.similar(), skeleton(key)
-	rows = slices.Concat(x.bySkeleton[own], x.byVariant[own])
-	for _, variant := range x.variants(key, own) {
-		rows = slices.Concat(rows, x.bySkeleton[variant], x.byVariant[variant])
+	for _, form := range append(x.variants(key, own), own) {
+		rows = slices.Concat(rows, x.bySkeleton[form], x.byVariant[form], x.byPart[form])
+	}
+	for _, part := range x.parts(key) { // two keys that merely share a part, such as "Trading Ltd", are not similar
+		rows = slices.Concat(rows, x.bySkeleton[part], x.byVariant[part])
 	}
 	if reading != Verified {
 		for edited := range x.misreadings([]rune(own), reading) {
@@ -71,7 +75,7 @@ func (l *List) Similar(key string, reading Reading) (rows []int) {
 }
 
 func (l *List) indexSimilar() *similarIndex {
-	x := &similarIndex{bySkeleton: make(map[string][]int, len(l.rows)), byVariant: map[string][]int{}}
+	x := &similarIndex{bySkeleton: make(map[string][]int, len(l.rows)), byVariant: map[string][]int{}, byPart: map[string][]int{}}
 	skeletons, alphabet, lengths, hasZeros := make([]string, len(l.rows)), map[rune]bool{}, map[int]bool{}, false
 	for i, key := range l.keys {
 		if skeletons[i] = skeleton(key); skeletons[i] == "" {
@@ -88,6 +92,9 @@ func (l *List) indexSimilar() *similarIndex {
 	for i, row := range l.rows {
 		for _, variant := range x.variants(row[l.key], skeletons[i]) {
 			x.byVariant[variant] = append(x.byVariant[variant], i)
+		}
+		for _, part := range x.parts(row[l.key]) {
+			x.byPart[part] = append(x.byPart[part], i)
 		}
 	}
 	for _, text := range l.schema.Omitted {
@@ -193,6 +200,32 @@ func (x *similarIndex) variants(key, own string) (others []string) {
 		add(trimZeros(number))
 	}
 	return others
+}
+
+// keySeparator matches what separates a key from a remark or from another key in the same cell.
+var keySeparator = regexp.MustCompile(`[,;]\s|\s/\s|\s[(\[]|\n`)
+
+// parts returns the skeletons and variants of the shorter keys that key may contain: each of several numbers, a key without
+// its remark in brackets, and a name of three or more words without the first, which may be a title.
+func (x *similarIndex) parts(key string) (forms []string) {
+	if !strings.ContainsFunc(key, unicode.IsSpace) {
+		return nil
+	}
+	var texts []string
+	switch name, _, hasRemark := strings.Cut(key, " ("); {
+	case strings.ContainsFunc(name, isDigit):
+		texts = slices.DeleteFunc(keySeparator.Split(key, -1), func(text string) bool { return text == key || !strings.ContainsFunc(text, isDigit) })
+	case hasRemark:
+		texts = []string{name}
+	case len(strings.Fields(key)) > 2:
+		texts = []string{strings.Join(strings.Fields(key)[1:], " ")}
+	}
+	for _, text := range texts {
+		if s := skeleton(text); len(s) >= minSparseLength {
+			forms = append(append(forms, s), x.variants(text, s)...)
+		}
+	}
+	return forms
 }
 
 // trimZeros removes the leading zeros of the first number in s.

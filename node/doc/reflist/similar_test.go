@@ -40,6 +40,9 @@ func TestSimilar(t *testing.T) {
 		{"Berg, Maeve", "Maeve Berg", Verified}, {"Maeve Berg", "Berg, Maeve", Verified}, {"Anne-Marie Roth", "Anne Marie Roth", Verified},
 		{"004711", "004712", Stated}, {"004711", "00411", Stated}, {"004711", "0047211", Stated}, {"Maeve Berg", "Maeve Borg", Stated},
 		{"004711", "004722", never}, {"004711", "004711", never}, {"004799|4711", "004711", never},
+		{"M-20417 (since May)", "M-20417", Verified}, {"M-20417, M-20999", "M20999", Verified}, {"Acme Ltd (closed)", "Acme Ltd", Verified},
+		{"Dr. Ida Holm", "Holm, Ida", Verified}, {"Ida Holm", "Mrs Ida Holm", Verified},
+		{"Acme Trading Ltd", "Zenith Trading Ltd", never}, {"M-20417 (2026)", "M-31555 (2026)", never},
 		{"DZ|IR", "DE", Handwritten},
 		{dense, "00471B", Stated}, {dense, "004771", Recognised}, {dense, "00411", Recognised}, {dense, "004721", Handwritten}, {dense, "005821", never},
 	} {
