@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/textmatch"
 	"github.com/recto-edge/recto/node/doctypes/typechange"
 )
 
@@ -30,7 +31,7 @@ func Values(t doc.Type, r *doc.Result) (values []string) {
 }
 
 // Keys returns the values that identify r, a result of type t, in the form in which they are compared. It returns nil if r
-// has none of them.
+// has none of them. If r lacks some, the rest does not identify it, so Keys adds the values of all fields.
 func Keys(t doc.Type, r *doc.Result) []string {
 	keys := Values(t, r)
 	for i, field := range t.IdentifiedBy {
@@ -41,6 +42,11 @@ func Keys(t doc.Type, r *doc.Result) []string {
 	}
 	if cmp.Or(keys...) == "" {
 		return nil
+	}
+	if slices.Contains(keys, "") {
+		for _, spec := range t.Fields {
+			keys = append(keys, textmatch.Key(ValueOf(t, r, spec.Name)))
+		}
 	}
 	return keys
 }

@@ -31,16 +31,17 @@ func TestIdentifyingFields(t *testing.T) {
 		a, b doc.Record
 		ask  bool
 	}{
-		"same form":            {referral(), referral(), true},
-		"another field":        {referral(), referral("ward=B"), true},
-		"another notation":     {referral(), referral("patient=p–4711"), true},
-		"renamed field":        {referral("patient=", "client=P-4711"), referral(), true},
-		"both lack the date":   {referral("seen="), referral("seen="), true},
-		"another patient":      {referral(), referral("patient=P-4712"), false},
-		"another date":         {referral(), referral("seen=2026-03-15"), false},
-		"another decimal":      {referral(), referral("dose=15"), false},
-		"no identifying value": {referral(empty...), referral(empty...), false},
-		"another type":         {document("notes", "patient=P-4711", "seen=2026-03-14", "dose=1.5"), referral(), false},
+		"same form":             {referral(), referral(), true},
+		"another field":         {referral(), referral("ward=B"), true},
+		"another notation":      {referral(), referral("patient=p–4711"), true},
+		"renamed field":         {referral("patient=", "client=P-4711"), referral(), true},
+		"both lack the date":    {referral("seen="), referral("seen="), true},
+		"no date, another ward": {referral("seen="), referral("seen=", "ward=B"), false},
+		"another patient":       {referral(), referral("patient=P-4712"), false},
+		"another date":          {referral(), referral("seen=2026-03-15"), false},
+		"another decimal":       {referral(), referral("dose=15"), false},
+		"no identifying value":  {referral(empty...), referral(empty...), false},
+		"another type":          {document("notes", "patient=P-4711", "seen=2026-03-14", "dose=1.5"), referral(), false},
 	} {
 		for _, concurrent := range []bool{false, true} {
 			t.Run(fmt.Sprint(name, ", concurrent ", concurrent), func(t *testing.T) {
