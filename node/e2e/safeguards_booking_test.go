@@ -217,7 +217,7 @@ func (b *bookingRun) approveAll() {
 				other = b.processed(r.Twins[open].ID)
 			}
 			if other.State != doc.StateDone || len(other.Children) > 0 { // no question, or one that is out of date
-				b.request("approve", id, "POST", "/review", `{"approve":true}`)
+				b.request("approve", id, "POST", "/review", approvalOf(r))
 				continue
 			}
 			answer := pick(b.random, doc.TwinSame, doc.TwinCorrection)
@@ -227,6 +227,16 @@ func (b *bookingRun) approveAll() {
 			b.request("answer", id, "POST", "/duplicates", fmt.Sprintf(`{"answer":%q,"of":%q}`, answer, other.ID))
 		}
 	}
+}
+
+// approvalOf returns a clerk's approval of r. It corrects a tax that is in doubt, which the careless approvals of other
+// sequences can cause.
+func approvalOf(r doc.Record) string {
+	net, isRead := doc.Cents(r.Result.Facts().Net)
+	if tax := r.Result.Field("tax_total"); isRead && tax != nil && !tax.Accepted {
+		return fmt.Sprintf(`{"approve":true,"fields":{"tax_total":"%d.00"}}`, net*19/100/100)
+	}
+	return `{"approve":true}`
 }
 
 // export creates a batch and returns what it left out. It fails if the batch books an invoice for the second time.
