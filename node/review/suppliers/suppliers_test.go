@@ -163,7 +163,7 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	if after := paying(5, newAccount); after.State != doc.StateReview {
 		t.Errorf("after the answer was taken back: %s", after.State)
 	}
-	if _, err := b.ResolveAccount(t.Context(), invoiceID(1), doc.AccountResolution{Answer: doc.AccountFraud}, "user:anna"); doc.CodeOf(err) != doc.Conflict {
+	if _, err := b.ResolveAccount(t.Context(), invoiceID(1), doc.AccountResolution{Answer: doc.AccountOnce}, "user:anna"); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("an answer that nobody asked for: %v", err)
 	}
 }
