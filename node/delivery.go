@@ -125,6 +125,17 @@ func (n *Node) reportRetained(ctx context.Context, tombstone *doc.Record) {
 	}
 }
 
+// pendingReason returns one reason why the erasure of a document is not complete, or nil. It does not block.
+func (n *Node) pendingReason(id doc.ID) *doc.Error {
+	reason := n.record.PendingReason(id)
+	for _, k := range n.kinds {
+		if tracker, ok := k.Connection.(connect.ErasureTracker); ok && reason == nil {
+			reason = tracker.PendingReason(id)
+		}
+	}
+	return reason
+}
+
 // incompleteErasures returns the erased documents of which the store or a connected system keeps something, and until
 // when. The time is zero if it is unknown.
 func (n *Node) incompleteErasures(ctx context.Context) (map[doc.ID]time.Time, error) {

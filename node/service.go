@@ -37,7 +37,7 @@ func (d documents) Submit(ctx context.Context, r io.Reader, dl doc.Delivery) (do
 func (d documents) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	r, err := d.n.record.Get(ctx, id)
 	if r.State == doc.StateErased {
-		r.Reason = d.n.record.PendingReason(id)
+		r.Reason = d.n.pendingReason(id)
 	}
 	return d.n.payments().Apply(r), err
 }

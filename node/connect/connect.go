@@ -119,6 +119,8 @@ type ErasureTracker interface {
 	// IncompleteErasures returns the erased documents of which something remains, and until when. The time is zero if it
 	// is unknown.
 	IncompleteErasures(ctx context.Context) (map[doc.ID]time.Time, error)
+	// PendingReason returns what was last known to remain of an erased document, or nil. It does not block.
+	PendingReason(id doc.ID) *doc.Error
 }
 
 // FieldUser is implemented by a Connection whose settings name the fields of document types.

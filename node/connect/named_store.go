@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -37,6 +38,14 @@ func StoredSystem[S any](state setting.Store, kind, name string) (SystemState[S]
 	entries := NewEntries[systemEntry[S]](state, kind)
 	e, _, err := entries.Load(name)
 	return SystemState[S]{name, e.Setting, entries.site.loadCheckpoint(kind, name, e.Made, e.From).Note}, err
+}
+
+// Acknowledged returns the position in the document log up to which the named system has passed revisions to Task.Ack,
+// and whether the system is paused.
+func Acknowledged(state setting.Store, kind, name string) (at record.Position, isPaused bool) {
+	entries := NewEntries[systemEntry[struct{}]](state, kind)
+	e, _ := entries.At(name).Lookup()
+	return entries.site.loadCheckpoint(kind, name, e.Made, e.From).At, e.Paused
 }
 
 // LastSaved returns when the settings of the named system of a kind were last saved, or zero if there is no such system.

@@ -83,6 +83,7 @@ type filingRun struct {
 	server   *buckettest.Server
 	bucket   string
 	serial   int
+	erased   []doc.ID
 	accepted map[string]int // requests by the suffix of their path
 }
 
@@ -217,6 +218,11 @@ func (r *filingRun) restore(backup string) {
 			_, held, _ := r.client.call(http.MethodGet, "/api/v1/filing/"+name+"/held", nil)
 			return !slices.ContainsFunc(differing, func(id doc.ID) bool { return !strings.Contains(string(held), string(id)) })
 		})
+	}
+	for _, id := range r.erased { // as the manual says; no decision files them again
+		r.eraseDocument(id)
+	}
+	for _, name := range []string{"dms", "s3"} {
 		r.client.command("", "connect", "filing", "decide", name, "all", "--keep", "recto")
 	}
 	r.t.Logf("%d names differ after the restore", len(differing))
@@ -304,6 +310,9 @@ func (r *filingRun) erase() { r.eraseDocument(r.pick(1, doc.StateDone)[0].ID) }
 
 // eraseDocument erases only the document id. The first request is refused if other documents contain its pages.
 func (r *filingRun) eraseDocument(id doc.ID) {
+	if !slices.Contains(r.erased, id) {
+		r.erased = append(r.erased, id)
+	}
 	r.send(http.MethodDelete, id, "", "")
 	r.send(http.MethodDelete, id, "?related=keep", "")
 }

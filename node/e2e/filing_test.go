@@ -230,14 +230,20 @@ func TestFiling_NewerFilesAreDecidedOnThePage(t *testing.T) {
 	lost.ask(http.MethodPut, "/api/v1/types/referral/schema", filedReferralSchema, http.StatusOK, nil)
 	lost.command("", add...)
 	older := lost.review(lost.deliver("scan.pdf", "referral", filedReferralPDF(1)).ID, referralApproval("Wrong", "R-1")).ID
+	erased := lost.review(lost.deliver("scan.pdf", "referral", filedReferralPDF(3)).ID, referralApproval("Erased", "R-3")).ID
 	lost.command("", "backup", backup)
 	lost.review(older, referralApproval("Right", "R-1"))
 	missing := lost.review(lost.deliver("scan.pdf", "referral", filedReferralPDF(2)).ID, referralApproval("New", "R-2")).ID
-	await("New/R-2", "Right/R-1")
+	await("Erased/R-3", "New/R-2", "Right/R-1")
 	lost.kill()
 
 	p.ready()
 	p.command("", "backup", "restore", backup)
+	var tombstone doc.Record
+	p.ask(http.MethodDelete, "/api/v1/documents/"+string(erased)+"?related=keep", "", http.StatusOK, &tombstone)
+	if tombstone.Reason == nil || !strings.Contains(tombstone.Reason.Message, "added it again") {
+		t.Errorf("before the filing is added again, the erasure has the reason %v", tombstone.Reason)
+	}
 	p.command("", add...)
 	p.until("health lists both documents", func() bool {
 		_, health, _ := p.call(http.MethodGet, "/api/v1/health", nil)

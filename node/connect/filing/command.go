@@ -6,6 +6,7 @@ import (
 	"flag"
 	"net/http"
 	"net/url"
+	"strings"
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/node/connect"
@@ -62,13 +63,17 @@ func printHeld(ctx context.Context, c connect.Call) error {
 
 func printHeldTable(c connect.Call, name string, held HeldDocuments) error {
 	w := tabwriter.NewWriter(c.Out, 0, 0, 2, ' ', 0)
-	_, _ = terminal.Fprintf(w, "DOCUMENT\tIN RECTO\tFILED AS\n")
+	_, _ = terminal.Fprintf(w, "DOCUMENT\tIN RECTO\tFILED AS\tAFTER THE BACKUP\n")
 	for _, d := range held.Documents {
 		state := "older"
 		if d.Missing {
 			state = "missing"
 		}
-		_, _ = terminal.Fprintf(w, "%s\t%s\t%s\n", d.ID, state, cmp.Or(d.File, "-"))
+		change := strings.TrimSpace(d.Change + " " + strings.Join(d.Fields, ", "))
+		if d.Change == changeErased {
+			change = "erased: erase it again"
+		}
+		_, _ = terminal.Fprintf(w, "%s\t%s\t%s\t%s\n", d.ID, state, cmp.Or(d.File, "-"), change)
 	}
 	if held.More {
 		_, _ = terminal.Fprintf(w, "\nfurther documents are listed once these are decided")
@@ -84,7 +89,7 @@ func sendDecision(ctx context.Context, c connect.Call) error {
 			d.Documents = append(d.Documents, doc.ID(id))
 		}
 	}
-	text := "the files will be changed to match Recto"
+	text := "the files will be changed to match Recto; erased documents are not filed again"
 	if choice(d.Keep) == chooseFiles {
 		text = "the files stay as they are"
 	}

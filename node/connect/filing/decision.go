@@ -29,6 +29,32 @@ type HeldDocument struct {
 	// File is the path under which the document is filed. It is empty if the files were withdrawn, or if the destination
 	// cannot be read.
 	File string `json:"file,omitempty"`
+	// Change is what happened after the backup: received, corrected, withdrawn or erased. It is empty if the destination
+	// cannot be read.
+	Change string `json:"change,omitempty"`
+	// Fields names the fields whose values differ between Recto and the files.
+	Fields []string `json:"fields,omitempty"`
+}
+
+const changeErased = "erased"
+
+// describe sets what the entry shows about a held document. r is zero if Recto lacks the document.
+func (h *HeldDocument) describe(e entry, r doc.Record) {
+	switch {
+	case e.isErased():
+		h.Change = changeErased
+		return
+	case !e.IsFiled && len(e.files()) == 0:
+		h.Change = "withdrawn"
+		return
+	case h.Missing:
+		h.Change = "received"
+	default:
+		h.Change = "corrected"
+	}
+	if h.File = cmp.Or(e.NewStem, e.Stem) + e.Extension; r.Result != nil && e.Fields != nil {
+		h.Fields = differingFields(fieldDigests(r), e.Fields)
+	}
 }
 
 // HeldDecision decides about held documents.
@@ -85,7 +111,7 @@ func undecided(ctx context.Context, site connect.Site, system connect.SystemStat
 	return held
 }
 
-// addFiles sets the paths of held documents, as far as the destination responds.
+// addFiles sets the files and changes of held documents, as far as the destination responds.
 func addFiles(ctx context.Context, site connect.Site, system connect.SystemState[Filing], held []HeldDocument) {
 	d, err := system.Setting.destination(ownerName(site, system.Name))
 	if err != nil || len(held) == 0 {
@@ -99,15 +125,15 @@ func addFiles(ctx context.Context, site connect.Site, system connect.SystemState
 			if err := cmp.Or(ctx.Err(), v.load(ctx)); err != nil {
 				return err
 			}
-			if v.entry.IsFiled || len(v.entry.files()) > 0 {
-				held[i].File = cmp.Or(v.entry.NewStem, v.entry.Stem) + v.entry.Extension
-			}
+			r, _ := site.Document(ctx, held[i].ID) // it may be missing
+			held[i].describe(v.entry, r)
 		}
 		return nil
 	})
 }
 
-// saveDecision stores a decision for the leader. Errors: Invalid; NotFound if a document is not held.
+// saveDecision stores a decision for the leader. Errors: Invalid; NotFound if a document is not held; Conflict if it was
+// erased after the backup, and would be filed again.
 func saveDecision(ctx context.Context, site connect.Site, name string, d HeldDecision) error {
 	system, err := connect.StoredSystem[Filing](site.State, connect.FilingKind, name)
 	if err != nil {
@@ -117,10 +143,15 @@ func saveDecision(ctx context.Context, site connect.Site, name string, d HeldDec
 	if chosen != chooseRecto && chosen != chooseFiles || d.All == (len(d.Documents) > 0) {
 		return doc.Errorf(doc.Invalid, "the decision is incomplete: keep either recto or files, for either some documents or all")
 	}
+	var selected []HeldDocument
 	for _, id := range d.Documents {
-		if !slices.Contains(p.Held, id) {
+		if selected = append(selected, HeldDocument{ID: id}); !slices.Contains(p.Held, id) {
 			return doc.Errorf(doc.NotFound, "the files of document %s await no decision: recto connect filing held %s lists those that do", id, name)
 		}
+	}
+	addFiles(ctx, site, system, selected)
+	if i := slices.IndexFunc(selected, func(h HeldDocument) bool { return h.Change == changeErased }); i >= 0 && chosen == chooseRecto {
+		return doc.Errorf(doc.Conflict, "document %s is not filed again, because it was erased after the backup: erase it again", selected[i].ID)
 	}
 	if d.All {
 		for _, held := range undecided(ctx, site, system).Documents {

@@ -34,6 +34,8 @@ type entry struct {
 	IsFiled bool `json:"is_filed,omitempty"`
 	version
 	Fields map[string]string `json:"fields,omitempty"` // a digest of each value of the version
+	// Facts is a digest of the version's result without its doubts, which depend on what Recto has learned.
+	Facts string `json:"facts,omitempty"`
 	// Stem is the path of the files without an extension: Name, with a number if Name was taken. NewStem is the path that the
 	// last notice has given them.
 	Stem    string `json:"stem,omitempty"`
@@ -52,6 +54,8 @@ type entry struct {
 	Collected   []string `json:"collected,omitempty"`
 	OwesNotice  bool     `json:"owes_notice,omitempty"`
 	Notices     []file   `json:"notices,omitempty"`
+	// NoticeAt is the time in the name of the last notice.
+	NoticeAt time.Time `json:"notice_at,omitzero"`
 
 	// Strays are the files of interrupted steps, which a former leader may still write.
 	Strays []trace `json:"strays,omitempty"`
@@ -62,6 +66,8 @@ type entry struct {
 	ErasedIn uint64     `json:"erased_in,omitempty"`
 	IsPurged bool       `json:"is_purged,omitempty"`
 	Kept     *remainder `json:"kept,omitempty"`
+	// IsExpired is set if retention has erased the document, so that its files have stayed.
+	IsExpired bool `json:"is_expired,omitempty"`
 
 	// KeptAgainst is the digest of the wanted version against which a person has decided to keep the files.
 	KeptAgainst string `json:"kept_against,omitempty"`
@@ -110,6 +116,21 @@ func (e *entry) sequenceFor(r doc.Record) uint64 {
 		return e.Sequence
 	}
 	return max(r.Revision, e.Sequence+1)
+}
+
+// isErased reports whether the entry is that of an erased document.
+func (e *entry) isErased() bool { return e.ErasedIn > 0 && e.Stem == "" }
+
+// noticeTimeFor returns the time in the name of a notice about r. It is that of r, unless the name would then precede that of
+// an earlier notice, as after a restore.
+func (e *entry) noticeTimeFor(r doc.Record) time.Time {
+	switch {
+	case !r.UpdatedAt.Before(e.NoticeAt):
+		return r.UpdatedAt
+	case e.SequenceAt.Equal(r.UpdatedAt): // the notice is repeated
+		return e.NoticeAt
+	}
+	return e.NoticeAt.Add(time.Second)
 }
 
 // appendNew returns list with item, which it then holds once.

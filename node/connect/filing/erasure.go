@@ -64,7 +64,8 @@ func (v *visit) forget(ctx context.Context) error {
 	v.prune(e.Staging)
 	*e = entry{
 		Sequence: e.Sequence, SequenceAt: e.SequenceAt, Claims: e.Claims, Collected: e.Collected, OwesNotice: len(e.Collected) > 0,
-		Strays: e.Strays, Remains: e.Remains, ErasedIn: v.number + 1, Kept: e.Kept, Imported: e.Imported,
+		Strays: e.Strays, Remains: e.Remains, ErasedIn: v.number + 1, Kept: e.Kept, IsExpired: isExpired,
+		NoticeAt: e.NoticeAt, Imported: e.Imported,
 	}
 	return v.advance(ctx, idle)
 }
@@ -89,7 +90,7 @@ func (v *visit) removeAll(ctx context.Context) error {
 // purgeErased deletes the hidden versions that a bucket has of an erased document's files and entries, and records what remains.
 func (v *visit) purgeErased(ctx context.Context) error {
 	e, id := &v.entry, v.record.ID
-	if e.ErasedIn == 0 || e.Stem != "" || e.IsPurged && !v.purge {
+	if !e.isErased() || e.IsPurged && !v.purge {
 		return nil
 	}
 	if err := v.beginAttempt(ctx); err != nil {

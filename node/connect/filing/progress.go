@@ -40,6 +40,8 @@ type progress struct {
 	// Held lists the documents whose files are newer than what Recto holds. HasMoreHeld is set if some did not fit.
 	Held        []doc.ID `json:"held,omitempty"`
 	HasMoreHeld bool     `json:"has_more_held,omitempty"`
+	// Retained holds what a bucket keeps of up to maxListed erased documents, for their pages. The ledger lists all.
+	Retained map[doc.ID]remainder `json:"retained,omitempty"`
 }
 
 // decodeProgress returns a saved state, or the zero value if there is none.
@@ -56,6 +58,23 @@ func (p *progress) startScan(withLedger bool) {
 	if withLedger {
 		p.ScanningLedger, p.AfterEntry, p.HasMoreHeld = true, "", false
 	}
+}
+
+// noteRetained records what remains of a document, which may be nil, and reports whether that has changed p.
+func (p *progress) noteRetained(id doc.ID, kept *remainder) bool {
+	listed, isListed := p.Retained[id]
+	if kept == nil {
+		delete(p.Retained, id)
+		return isListed
+	}
+	if isListed && listed.Until.Equal(kept.Until) || !isListed && len(p.Retained) >= maxListed {
+		return false
+	}
+	if p.Retained == nil {
+		p.Retained = map[doc.ID]remainder{}
+	}
+	p.Retained[id] = *kept
+	return true
 }
 
 func (p *progress) isScanning() bool { return p.Scanning || p.ScanningLedger }

@@ -36,11 +36,15 @@ func (v *visit) mayFollow(ctx context.Context) (bool, error) {
 	if filed, isKnown, err := v.findInHistory(ctx); isKnown || err != nil {
 		return isKnown && filed.Revision < r.Revision, err // otherwise, this node's index lags
 	}
+	if e.isErased() && e.IsExpired { // retention erases the document again
+		return false, nil
+	}
 	wanted, err := json.Marshal([]any{v.wanted, r.Revision > 0})
 	if err != nil {
 		return false, err
 	}
-	isDecided := v.isUpToDate() || v.choice == chooseRecto
+	hasSameFacts := v.wanted != nil && e.IsFiled && e.Facts == v.facts
+	isDecided := !e.isErased() && (v.isUpToDate() || hasSameFacts || v.choice == chooseRecto) // nothing undoes an erasure
 	if !isDecided {
 		if isDecided, err = v.isCorrectedAgain(ctx); err != nil {
 			return false, err
@@ -99,12 +103,15 @@ func (v *visit) isCorrectedAgain(ctx context.Context) (bool, error) {
 		}
 	}
 	current := fieldDigests(r)
-	for _, name := range slices.Concat(slices.Collect(maps.Keys(current)), slices.Collect(maps.Keys(e.Fields))) {
-		if current[name] != e.Fields[name] && current[name] == restored[name] {
-			return false, nil
-		}
-	}
-	return restored != nil, nil
+	isUncorrected := func(name string) bool { return current[name] == restored[name] }
+	return restored != nil && !slices.ContainsFunc(differingFields(current, e.Fields), isUncorrected), nil
+}
+
+// differingFields returns the names whose digests differ, in order.
+func differingFields(a, b map[string]string) []string {
+	names := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return a[name] == b[name] })
 }
 
 // fieldDigests returns a digest of each value of r, by field. All cells of the tables count as one value.

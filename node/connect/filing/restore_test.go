@@ -2,7 +2,10 @@ package filing
 
 import (
 	"errors"
+	"fmt"
 	"maps"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -111,4 +114,66 @@ func TestRestore_PersonDecides(t *testing.T) {
 	f.wantStems("P4/M")
 	f.file(afterRestore(referral("b", 3, "P5", "N")))
 	f.wantStems("P4/M", "P5/N")
+}
+
+func TestRestore_NothingUndoesAnErasure(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	first := referral("a", 3, "P1", "N")
+	f.file(first, inState(referral("a", 4, "", ""), doc.StateErased, "ann"))
+	f.restore("a", 3)
+	if err := f.tryFor(first, purpose{choice: chooseRecto}); !errors.Is(err, errHeld) {
+		t.Errorf("the decision gives %v", err)
+	}
+	f.wantHeld(afterRestore(inState(referral("a", 4, "P1", "N"), doc.StateReview, "")), reviewed(afterRestore(referral("a", 5, "P1", "N"))))
+	f.wantNoTrace("P1")
+}
+
+func TestRestore_HeldDocumentNamesItsChange(t *testing.T) {
+	t.Parallel()
+	first := referral("a", 3, "P1", "N")
+	for want, lost := range map[string]doc.Record{
+		"corrected [patient] P2/N.pdf": referral("a", 4, "P2", "N"),
+		"withdrawn [] ":                inState(referral("a", 4, "P1", "N"), doc.StateReview, ""),
+		"erased [] ":                   inState(referral("a", 4, "", ""), doc.StateErased, "ann"),
+	} {
+		f := newFixture(t)
+		f.file(first, lost)
+		f.use(func(l ledger) {
+			e, _, _, err := l.load(t.Context(), "a")
+			f.must(err)
+			var h HeldDocument
+			if h.describe(e, first); fmt.Sprintf("%s %v %s", h.Change, h.Fields, h.File) != want {
+				t.Errorf("got %+v, want %s", h, want)
+			}
+		})
+	}
+}
+
+func TestRestore_OtherDoubtsHoldNothing(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	learned := referral("a", 3, "P1", "N")
+	learned.Result.Fields[0].Accepted = true
+	f.file(learned)
+	before := f.contents(false)
+	f.restore("a", 0)
+	if f.file(afterRestore(referral("a", 3, "P1", "N"))); maps.Equal(before, f.contents(false)) {
+		t.Error("the result has not changed")
+	}
+	f.wantStems("P1/N")
+}
+
+func TestRestore_NoticesSortByName(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	first := referral("a", 3, "P1", "N")
+	f.file(first)
+	f.collect()
+	f.file(referral("a", 4, "P2", "N"))
+	f.restore("a", 3)
+	f.must(f.tryFor(first, purpose{choice: chooseRecto}))
+	if names := slices.Sorted(maps.Keys(f.contents(false))); len(names) != 2 || !strings.HasSuffix(names[1], "-5.json") {
+		t.Errorf("notices: %q", names)
+	}
 }

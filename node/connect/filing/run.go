@@ -261,7 +261,11 @@ func (r *runner) visit(ctx context.Context, id doc.ID, p purpose) error {
 		defer cancel()
 		err = r.destination.use(documentCtx, func(l ledger) error {
 			v := visit{ledger: l, purpose: p, settings: r.settings, site: r.site, revisions: r.site.Records.Revisions, term: r.term, record: latest}
-			return v.run(documentCtx)
+			err := v.run(documentCtx)
+			if err == nil && r.progress.noteRetained(id, v.entry.Kept) {
+				r.task.SaveState(ctx, r.progress)
+			}
+			return err
 		})
 	}
 	if ignore(err, errHeld) != nil {

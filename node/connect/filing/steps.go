@@ -156,13 +156,14 @@ func (v *visit) notify(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	at := strings.NewReplacer("-", "", ":", "").Replace(r.UpdatedAt.UTC().Format(time.RFC3339))
+	noticeAt := e.noticeTimeFor(r)
+	at := strings.NewReplacer("-", "", ":", "").Replace(noticeAt.UTC().Format(time.RFC3339))
 	u := newUpload(fmt.Sprintf("%s/%s-%s-%d%s", noticeFolder, at, r.ID, n.Revision, resultExtension), content)
 	if err := v.stage(ctx, newStem, u); err != nil {
 		return err
 	}
 	e.Notices = append(slices.DeleteFunc(e.Notices, func(f file) bool { return f == u.file }), u.file)
-	e.NewStem, e.Sequence, e.SequenceAt = newStem, n.Revision, r.UpdatedAt
+	e.NewStem, e.Sequence, e.SequenceAt, e.NoticeAt = newStem, n.Revision, r.UpdatedAt, noticeAt
 	return inOrder(
 		func() error { return v.advance(ctx, notifying) },
 		func() error { return ignore(v.work.publish(ctx, u), fs.ErrExist) }, // the name is that of this revision's notice
@@ -174,7 +175,7 @@ func (v *visit) notify(ctx context.Context) (err error) {
 func (v *visit) concludeNotice(ctx context.Context) error {
 	e := &v.entry
 	if e.OwesNotice = false; v.isCorrection() {
-		e.version, e.Fields = *v.wanted, fieldDigests(v.record)
+		e.version, e.Fields, e.Facts = *v.wanted, fieldDigests(v.record), v.facts
 	}
 	if e.IsFiled = v.isCorrection() && e.IsCollected; !e.IsFiled {
 		e.PDF, e.IsCollected = "", false
@@ -232,7 +233,7 @@ func (v *visit) publish(ctx context.Context) error {
 	if err := v.stage(ctx, stem, pdf, short); err != nil {
 		return err
 	}
-	e.version, e.Fields, e.Sequence, e.SequenceAt = *v.wanted, fieldDigests(r), v.short.Revision, r.UpdatedAt
+	e.version, e.Fields, e.Facts, e.Sequence, e.SequenceAt = *v.wanted, fieldDigests(r), v.facts, v.short.Revision, r.UpdatedAt
 	e.Stem, e.NewStem, e.Extension, e.PDF, e.Result, e.IsCollected = stem, "", extension, pdf.Checksum, short.Checksum, false
 	return inOrder(
 		func() error { return v.advance(ctx, publishing) },

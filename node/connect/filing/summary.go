@@ -27,7 +27,10 @@ func (v *visit) importSummary(ctx context.Context) (err error) {
 	*e = entry{
 		Revision: s.Revision, UpdatedAt: s.UpdatedAt, Sequence: max(s.Revision, e.Sequence), SequenceAt: s.UpdatedAt,
 		version: version{s.Type, s.Name, s.Pages, s.Values}, Stem: s.Stem, Extension: s.Extension, Collected: s.Collected,
-		Claims: e.Claims, Strays: e.Strays, Remains: e.Remains, Imported: digest(v.summary),
+		Claims: e.Claims, Strays: e.Strays, Remains: e.Remains, NoticeAt: s.UpdatedAt, Imported: digest(v.summary),
+	}
+	if s.Stem == "" {
+		e.ErasedIn, e.IsPurged = v.number+1, true
 	}
 	for _, stem := range []string{s.Stem, s.Vacated} {
 		if stem != "" && (s.Phase != "" || s.IsUntidy) {

@@ -61,9 +61,10 @@ type visit struct {
 	hasOldWork bool
 	attempt    attempt
 
-	// wanted and short are set if the document is to be filed.
+	// wanted, short and facts are set if the document is to be filed.
 	wanted *version
 	short  doc.ShortResult
+	facts  string // see entry.Facts
 }
 
 // run performs the visit. Errors: errHeld.
@@ -160,7 +161,9 @@ func (v *visit) describe(ctx context.Context) error {
 	values, valuesErr := json.Marshal([]any{v.short.Data, v.short.Verdict, v.short.Payment, v.short.InDoubt, v.short.Reference, v.short.Metadata})
 	pages, pagesErr := json.Marshal([]any{r.Result.Pages, r.Cut})
 	v.wanted = &version{Type: r.Kind(), Name: name, Pages: digest(pages), Values: digest(values)}
-	return errors.Join(valuesErr, pagesErr)
+	facts, factsErr := json.Marshal([]any{v.wanted.Type, name, v.wanted.Pages, v.short.Data, v.short.Verdict, v.short.Payment, v.short.Reference, v.short.Metadata})
+	v.facts = digest(facts)
+	return errors.Join(valuesErr, pagesErr, factsErr)
 }
 
 // advance commits the entry in phase p, as a change that the document's revision has caused.

@@ -376,6 +376,8 @@ schemas:
       id: ID of the document.
       missing: Whether Recto lacks the document.
       file: Path under which the document is filed. Missing if the files were withdrawn, or if the destination cannot be read.
+      change: "What happened after the backup: received, corrected, withdrawn or erased. Missing if the destination cannot be read."
+      fields: The fields whose values differ between Recto and the files.
   filing.HeldDecision:
     description: A decision about files that are newer than what Recto holds. The leader carries it out within seconds.
     properties:
