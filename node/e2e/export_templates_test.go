@@ -22,7 +22,7 @@ import (
 func TestExportTemplates(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	site, ctx := nodetest.Start(t, 1), t.Context()
+	site, ctx := nodetest.StartWithDefaults(t, 1), t.Context()
 	m := site.Members[0]
 	submitDoneInvoice(t, m, "TPL-1")
 	all, err := m.ExportTemplates(ctx)
