@@ -33,6 +33,7 @@ func TestExport_IsCurrentOrReportsItsLag(t *testing.T) {
 			return !n.Ready || n.Role == "standby" || n.Needed != ""
 		})
 	})
+	first.ask(http.MethodPut, "/api/v1/suppliers/payments", `{"pays":true}`, http.StatusOK, nil)
 	isExported := func() (found bool) {
 		lagging.until("the node exports", func() bool {
 			status, file, err := lagging.call(http.MethodGet, "/api/v1/export?type=invoice", nil)

@@ -112,6 +112,35 @@ func TestWording_EmailWithKnownInvoice(t *testing.T) {
 	send(nettedNote, finished, doc.StateDone)
 }
 
+// An email about a checked invoice withholds its amount once payments are on again, whenever the email has arrived.
+func TestPaymentsOff_UnreadEmailsWaitAgain(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site, s := startEmailSite(t)
+	site.approve(site.submit("new_words", "Our office has moved upstairs."))
+	files := [][]byte{wordedInvoice(5, askForTransfer), wordedInvoice(6, askForTransfer)}
+	invoices := []doc.Record{s.upload("before.pdf", files[0]), s.upload("meanwhile.pdf", files[1])}
+	before := s.upload("before.eml", mailWithNote(nettedNote, files[0]))
+	succeed(t, site.next().SetPaymentSettings(t.Context(), doc.PaymentSettings{}))
+	s.awaitRecord(before.ID, "the waiting email is released", isDone)
+	meanwhile := s.upload("meanwhile.eml", mailWithNote(nettedNote, files[1]))
+	if !isDone(invoices[1]) || !isDone(meanwhile) {
+		t.Fatalf("the invoice is %s, and its email is %s with payments off", invoices[1].State, meanwhile.State)
+	}
+
+	nodetest.SwitchPaymentsOn(t, site.next())
+	for _, invoice := range invoices {
+		if r := s.processed(invoice.ID); r.Payment.Amount != "" {
+			t.Errorf("%s has %s to pay, although its email is unread", r.Name, r.Payment.Amount)
+		}
+	}
+	for _, email := range []doc.Record{before, meanwhile} {
+		s.awaitRecord(email.ID, email.Name+" waits", func(r doc.Record) bool { return r.State == doc.StateReview })
+	}
+	s.must(s.key("admin", ""), "POST", documentPath(meanwhile.ID)+"/review", `{"approve":true}`)
+	s.awaitRecord(invoices[1].ID, "the invoice has its amount again", func(r doc.Record) bool { return r.Payment.Amount != "" })
+}
+
 func TestWording_EmailOutsideTheScope(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

@@ -40,6 +40,7 @@ func (rl *WordingReleaser) Run(ctx context.Context) {
 	if d.keepsWaiting() {
 		return
 	}
+	rl.askAboutEmails(ctx)
 	if memory, pays := rl.Memory(doc.TypeBooked), d.Decider.Payments.Pays(); memory != rl.memory || pays != rl.pays || rl.changed.IsZero() {
 		rl.testsAll = rl.testsAll || pays != rl.pays || rl.changed.IsZero()
 		rl.memory, rl.pays, rl.changed, rl.tested = memory, pays, time.Now(), map[doc.ID]bool{}
@@ -79,6 +80,37 @@ func (rl *WordingReleaser) Run(ctx context.Context) {
 	if isComplete {
 		rl.tested, rl.testsAll = nil, false
 	}
+}
+
+// askAboutEmails returns the emails that have finished unread to review, if payments are on. Their invoices have no amount
+// to pay meanwhile. A later call repeats what fails.
+func (rl *WordingReleaser) askAboutEmails(ctx context.Context) {
+	d := rl.Dispatcher
+	if !d.Decider.Payments.Pays() {
+		return
+	}
+	for _, id := range d.Decider.WordingPolicy.UnaskedEmails() {
+		err := d.askAboutEmail(accessscope.Unrestricted(ctx), id)
+		code := doc.CodeOf(err)
+		if err != nil && code != doc.NotFound && code != doc.Conflict && code != doc.Unavailable && ctx.Err() == nil {
+			rl.Logger.Warn("cannot return an unread email to review; retrying", "id", id, "error", err)
+		}
+	}
+}
+
+func (d *Dispatcher) askAboutEmail(ctx context.Context, id doc.ID) error {
+	r, err := d.Records.Get(ctx, id)
+	if err != nil || r.State != doc.StateDone || !r.PaymentUnchecked {
+		return err
+	}
+	next, err := r.Next(doc.StateReview, releaseActor, time.Now().UTC())
+	if err == nil {
+		err = d.Decider.Decide(ctx, r, &next, decision.Request{})
+	}
+	if err != nil || next.PaymentUnchecked {
+		return err
+	}
+	return d.appendAndWait(ctx, next)
 }
 
 func (d *Dispatcher) keepsWaiting() bool {

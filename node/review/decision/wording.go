@@ -15,10 +15,12 @@ type Wordings interface {
 	ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string
 }
 
-// WordingPolicy knows which invoices keep their state, whatever their wording.
+// WordingPolicy knows the documents whose state does not follow from their wording alone.
 type WordingPolicy interface {
 	// KeepsWaiting reports whether the payment settings apply to a waiting document only once a user changes the document.
 	KeepsWaiting() bool
+	// UnaskedEmails returns the emails with unread text about an invoice that have finished because payments were off.
+	UnaskedEmails() []doc.ID
 	// IsFinished reports whether the invoice id is done, or was done before its current reprocessing.
 	IsFinished(id doc.ID) bool
 }
@@ -34,8 +36,9 @@ func (d *Decider) AwaitsReader(ctx context.Context, r doc.Record) bool {
 }
 
 // ListUnreadEmail returns the lines that need a reader in text, a further email with the file of r. r may lack a result.
+// It also lists them while payments are off, because r may have an amount to pay later.
 func (d *Decider) ListUnreadEmail(ctx context.Context, r doc.Record, text string) []string {
-	if !d.checksWording(r) || !d.HoldsForWording(&doc.Wording{Status: doc.WordingUnread, Cause: doc.WordingNewWords}) {
+	if !d.checksWording(r) {
 		return nil
 	}
 	return d.Wordings.ListUnreadEmail(ctx, r, text)

@@ -100,7 +100,7 @@ func (o *observation) code(c *digestcodec.Codec) {
 
 func (w *waitingDocument) code(c *digestcodec.Codec) {
 	digestcodec.Slice(c, &w.subjects, func(key *string, c *digestcodec.Codec) { c.Strings(key) })
-	c.Flags(&w.isEmail, &w.isCancelled, &w.isPaid, &w.hasUnreadEmail, &w.awaitsDocument)
+	c.Flags(&w.isEmail, &w.isUnasked, &w.isCancelled, &w.isPaid, &w.hasUnreadEmail, &w.awaitsDocument)
 	digestcodec.Slice(c, &w.unread, func(key *string, c *digestcodec.Codec) { c.Strings(key) })
 	c.Strings(&w.payee)
 	w.supplier.code(c)

@@ -41,7 +41,7 @@ func TestDigest_HoldsEveryField(t *testing.T) {
 			oldAccount, true, true,
 		},
 		newAccount,
-		&waitingDocument{[]string{"id 1"}, true, true, true, true, []string{"paid"}, true, oldAccount, supplier},
+		&waitingDocument{[]string{"id 1"}, true, true, true, true, true, []string{"paid"}, true, oldAccount, supplier},
 		&tombstone{doc.ErasedHashes{Invoice: "AQ", Account: "Ag"}, time.Unix(11, 0).UTC()},
 	}
 	checkAllSet(t, "contribution", reflect.ValueOf(want))

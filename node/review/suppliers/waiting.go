@@ -18,6 +18,8 @@ type waitingDocument struct {
 	// subjects has the keys of the invoices whose payment the document may change: IDs, and a number.
 	subjects []string
 	isEmail  bool
+	// isUnasked is set for an email that has finished unread, because payments were off. It still concerns its invoices.
+	isUnasked bool
 	// What a copy says about the payment.
 	isCancelled, isPaid, hasUnreadEmail bool
 	unread                              []string // the result of listWording, if its wording is unread
@@ -33,10 +35,10 @@ func subjectByNumber(number string) string { return numberKey + doc.NumberKey(nu
 
 // waitingDocumentOf returns the waitingDocument of r, which must have a result, or nil if there is nothing to know.
 func waitingDocumentOf(r doc.Record) *waitingDocument {
-	if r.State != doc.StateReview && r.State != doc.StateHeld || r.IsWithdrawn() {
+	w := waitingDocument{isUnasked: r.State == doc.StateDone && r.PaymentUnchecked && lifecycle.IsContainer(r)}
+	if r.State != doc.StateReview && r.State != doc.StateHeld && !w.isUnasked || r.IsWithdrawn() {
 		return nil
 	}
-	var w waitingDocument
 	switch {
 	case lifecycle.IsContainer(r):
 		w.isEmail, w.subjects = true, subjectsOfEmail(r)
@@ -56,7 +58,8 @@ func waitingDocumentOf(r doc.Record) *waitingDocument {
 // subjectsOfEmail returns the keys of the stored invoices about which the container r has unread text. A hold that names no
 // invoice concerns all parts.
 func subjectsOfEmail(r doc.Record) (subjects []string) {
-	for _, h := range r.OpenHolds() {
+	unasked := slices.DeleteFunc(slices.Clone(r.Result.Holds), func(h doc.ReviewHold) bool { return !h.IsUnasked() })
+	for _, h := range slices.Concat(r.OpenHolds(), unasked) {
 		ids := h.Documents
 		if len(ids) == 0 && h.Code == doc.HoldNotPayable && r.Result.Split == nil && r.Cut == nil {
 			ids = r.Children
@@ -173,6 +176,18 @@ func (x *waitingDocuments) about(id doc.ID, number string) []doc.ID {
 	ids := slices.Concat(x.bySubject[subjectByID(id)], x.bySubject[subjectByNumber(number)])
 	slices.Sort(ids)
 	return slices.DeleteFunc(slices.Compact(ids), func(other doc.ID) bool { return other == id })
+}
+
+// UnaskedEmails returns the emails with unread text about an invoice that have finished because payments were off.
+func (b *Service) UnaskedEmails() (ids []doc.ID) {
+	b.history.mu.RLock()
+	defer b.history.mu.RUnlock()
+	for id, w := range b.history.waiting.byDoc {
+		if w.isUnasked {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // waitingReasons returns a reason for review for each waiting email or copy that may change the payment of the invoice r.
