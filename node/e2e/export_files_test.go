@@ -201,7 +201,7 @@ func TestBucket_WritesAndErasesResultPDFs(t *testing.T) {
 	}
 	wantKeys("scan.jpg.recto.json", "scan.jpg.recto.pdf", "batch.pdf.recto.json", batch.PDFs[0].Key, batch.PDFs[1].Key)
 	s.send(s.admin, "DELETE", documentPath(scan.ID), "", http.StatusOK)
-	s.send(s.admin, "DELETE", documentPath(batch.PDFs[0].Document), "", http.StatusOK)
+	s.send(s.admin, "DELETE", documentPath(batch.PDFs[0].Document)+"?related=keep", "", http.StatusOK)
 	wantKeys("batch.pdf.recto.json", batch.PDFs[1].Key)
 	s.send(s.admin, "DELETE", documentPath(batch.ID), "", http.StatusOK)
 	wantKeys()
