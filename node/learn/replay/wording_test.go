@@ -134,12 +134,9 @@ func withSentence(pages []doc.Page, sentence string) []doc.Page {
 	return pages
 }
 
-// modelFloor is the number of real invoices that must finish alone with a model that may confirm values.
-const modelFloor = 93
-
-// modelMissingAccounts is the number of those that may lack their account. On one scan, OCR misses the account's label,
-// and the fake model cannot supply the number, because testdata/payments.json has only its digest.
-const modelMissingAccounts = 1
+// modelFloor is the number of real invoices that must finish alone with a model that may confirm values, but
+// receives no images.
+const modelFloor = 54
 
 // TestRealInvoicesWithAModelAsReader replays the real invoices with a fake model that answers from their labels. That
 // measures the mechanism, and says nothing about any real model.
@@ -180,8 +177,8 @@ func TestRealInvoicesWithAModelAsReader(t *testing.T) {
 		}
 	}
 	got := scoreOf(outcomes)
-	if t.Logf("result: %+v", got); got.StraightThrough < modelFloor || got.StraightThroughWrong > 0 || got.MissingAccount > modelMissingAccounts {
-		t.Errorf("want at least %d invoices that finish alone, none wrong, and at most %d without an account", modelFloor, modelMissingAccounts)
+	if t.Logf("result: %+v", got); got.StraightThrough < modelFloor || got.StraightThroughWrong > 0 || got.MissingAccount > 0 {
+		t.Errorf("want at least %d invoices that finish alone, none wrong, and none without its account", modelFloor)
 	}
 }
 
