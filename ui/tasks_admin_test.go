@@ -160,7 +160,8 @@ func TestAdmin_DeedsSayWhatTheyWereDoneTo(t *testing.T) {
 	a.open("/people#add")
 	a.do("add a colleague", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "jonas\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
 	a.open("/keys#add")
-	a.do("make a key", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "Copier\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
+	a.do("make a key", chromedp.SetValue(chromedp.CSS(`.plain-form [name=role]`), "station"),
+		chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "Copier\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
 	a.open("/documents?state=failed")
 	a.do("tick and erase", chromedp.Click(chromedp.CSS(`[data-tick-all]`)), chromedp.Click(chromedp.CSS(`[formaction="/many/ask"]`)), chromedp.WaitReady(chromedp.CSS(`[action="/many/erase"]`)))
 	a.confirmBulkAction()

@@ -55,7 +55,7 @@ func TestKeys(t *testing.T) {
 	if code, out, _ := recto("keys", "list"); code != cli.ExitOK || !strings.Contains(out, "ward 3") {
 		t.Errorf("list by name: %d, %q", code, out)
 	}
-	if want := "POST ,GET ,DELETE /k7,GET "; strings.Join(asked, ",") != want {
+	if want := "POST ,GET ,DELETE /k7,GET /api/v1/llm,GET "; strings.Join(asked, ",") != want {
 		t.Errorf("asked %q, want %q", strings.Join(asked, ","), want)
 	}
 	for name, want := range map[string]string{"device": "station", "Admin": "admin"} {

@@ -36,7 +36,7 @@ func TestSynonymsAndGroupsSendTheSameRequests(t *testing.T) {
 		"get d1":                         "show d1",
 		"users list":                     "users ls",
 		"users remove anna":              "users rm anna",
-		"keys create erp":                "keys add erp",
+		"keys create erp --role reader":  "keys add erp --role reader",
 		"types get invoice":              "types show invoice",
 		"types delete ticket":            "types rm ticket",
 		"companies add Acme":             "companies set Acme",

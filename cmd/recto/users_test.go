@@ -61,7 +61,7 @@ func TestUsers(t *testing.T) {
 	if code, _, errOut = recto("users", "make", "x"); code != cli.ExitUsage || !strings.Contains(errOut, "add NAME") {
 		t.Errorf("nonsense: %d, %q", code, errOut)
 	}
-	if want := "POST ,POST /carla/link,GET ,PUT /carla,GET /api/v1/api-keys,DELETE /carla"; strings.Join(asked, ",") != want {
+	if want := "POST ,POST /carla/link,GET ,GET /api/v1/api-keys,PUT /carla,GET /api/v1/api-keys,GET /api/v1/api-keys,DELETE /carla,GET /api/v1/llm"; strings.Join(asked, ",") != want {
 		t.Errorf("asked %q, want %q", strings.Join(asked, ","), want)
 	}
 }
