@@ -18,6 +18,7 @@ func TestExportTemplateEditor(t *testing.T) {
 	t.Parallel()
 	b := openTab(t, deadline.Journey)
 	p := newProcess(t)
+	p.keepsPaymentSetting = true
 	p.start()
 	p.ready()
 	origin := "http://" + p.addr
