@@ -254,7 +254,7 @@ func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
 	shows := func(amount string) string {
 		return entry("due_total") + `.value.replace(',', '.') === '` + amount + `'`
 	}
-	approve := func(want string, source doc.Source) {
+	approve := func(want string, source doc.Source, isQuestioned bool) {
 		t.Helper()
 		id := c.current()
 		c.approve(id)
@@ -263,8 +263,11 @@ func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if due := rec.Result.Field("due_total"); rec.State != doc.StateDone || due.Value != want || due.Source != source {
-			t.Errorf("the document is %s with the amount due %s from %s, want %s from %s", rec.State, due.Value, due.Source, want, source)
+		if rec.HasReason(doc.ReasonContradictedEntry) != isQuestioned || (rec.State == doc.StateDone) == isQuestioned {
+			t.Errorf("the document is %s with %v", rec.State, rec.ReviewReasons)
+		}
+		if due := rec.Result.Field("due_total"); due.Value != want || due.Source != source {
+			t.Errorf("the amount due is %s from %s, want %s from %s", due.Value, due.Source, want, source)
 		}
 		c.settle()
 	}
@@ -277,13 +280,13 @@ func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
 	c.settle()
 	enter("gross_total", "153.51")
 	c.until("it follows again, and all sums hold", shows("153.51")+` && !document.querySelector('[data-sum-check]:not([hidden])')`)
-	approve("153.51", doc.FromText)
+	approve("153.51", doc.FromText, false)
 
 	enter("gross_total", "500.00")
 	enter("due_total", "414.59")
 	enter("gross_total", "600.00")
 	c.until("a typed amount stays, and its sum fails", shows("414.59")+` && document.querySelector('[data-sum-check]:not([hidden]) [data-term=due_total]')`)
-	approve("414.59", doc.FromPerson)
+	approve("414.59", doc.FromPerson, true) // the total is on no page
 }
 
 // A reviewer adds a deduction from the calculation. A printed amount due that then differs is asked about.
