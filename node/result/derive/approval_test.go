@@ -117,6 +117,12 @@ func (n *testNode) review(by string, approve bool, values string) doc.Record {
 	return n.get()
 }
 
+// allowBulkApproval switches payments off, because a first invoice must otherwise be opened and read.
+func (n *testNode) allowBulkApproval() {
+	n.t.Helper()
+	n.must(n.SetPaymentSettings(n.t.Context(), doc.PaymentSettings{}))
+}
+
 func (n *testNode) approveInBulk(by string) {
 	n.t.Helper()
 	_, err := n.Reviews.ApproveUnopened(n.t.Context(), n.id, by)
@@ -182,6 +188,7 @@ func TestApproval_InBulkVerifiesNothing(t *testing.T) {
 	t.Parallel()
 	for _, where := range []string{"list", "grid"} {
 		n := startNode(t, nil)
+		n.allowBulkApproval()
 		_, err := n.SetReviewMode(t.Context(), doc.TypeBooked, doc.ReviewAll)
 		n.must(err)
 		waiting := n.submit(doc.TypeBooked, printedInvoice(0, "429.00", ""))
@@ -328,6 +335,7 @@ func TestApproval_OfAnEarlierRelease(t *testing.T) {
 	t.Parallel()
 	for _, isBulk := range []bool{false, true} {
 		n := startNode(t, func(invoice *doc.Type) { invoice.TwoFrom = "100" })
+		n.allowBulkApproval()
 		n.submit(doc.TypeBooked, printedInvoice(0, "429.00", ""))
 		if n.approveInBulk(anna); isBulk {
 			n.approveInBulk(ben)
