@@ -203,7 +203,7 @@ func TestBucket_WritesAndErasesResultPDFs(t *testing.T) {
 	s.send(s.admin, "DELETE", documentPath(scan.ID), "", http.StatusOK)
 	s.send(s.admin, "DELETE", documentPath(batch.PDFs[0].Document)+"?related=keep", "", http.StatusOK)
 	wantKeys("batch.pdf.recto.json", batch.PDFs[1].Key)
-	s.send(s.admin, "DELETE", documentPath(batch.ID), "", http.StatusOK)
+	s.send(s.admin, "DELETE", documentPath(batch.ID)+"?related=keep", "", http.StatusOK)
 	wantKeys()
 	if list, err := s.member.List(t.Context(), doc.Query{Text: "recto.pdf"}); err != nil || len(list.Documents) > 0 {
 		t.Errorf("result PDFs were imported: %+v, %v", list.Documents, err)
