@@ -65,7 +65,7 @@ func (d documents) completePayment(ctx context.Context, s *doc.Summary) error {
 	isAssumed := s.Payment != nil && s.Payment.MethodBasis == doc.MethodAssumed && s.Reviewed && s.State == doc.StateDone
 	isConcerned := false
 	if s.State == doc.StateDone && s.Type == doc.TypeBooked {
-		concerned, err := withdrawals{d.n}.MayConcern(ctx, s.ID)
+		concerned, err := withdrawals(d).MayConcern(ctx, s.ID)
 		if err != nil {
 			*s = booking.WithGatedSummaries(doc.List{Documents: []doc.Summary{*s}}, true).Documents[0]
 			return nil // the list is served without the amount

@@ -382,7 +382,7 @@ func TestErasure_NeedsNoFreeSpace(t *testing.T) {
 	f := newFixture(t)
 	f.file(referral("a", 3, "P1", "N"))
 	f.use(func(l ledger) {
-		if err := f.newVisit(ledger{fullStore{l.store}}, inState(referral("a", 4, "", ""), doc.StateErased, "ann"), purpose{}).run(t.Context()); err == nil {
+		if err := f.newVisit(ledger{fullStore(l)}, inState(referral("a", 4, "", ""), doc.StateErased, "ann"), purpose{}).run(t.Context()); err == nil {
 			t.Error("the erasure counts as done, although the entry has the names")
 		}
 	})
