@@ -143,8 +143,9 @@ func (f folder) inherit(name string, parent fs.FileInfo, mask fs.FileMode) {
 	}
 }
 
-// createEmpty creates a file, or empties it, with the group, permissions and ACL that its folder passes on.
-func (f folder) createEmpty(name string) error {
+// createBlank creates a file, or replaces it, with the group, permissions and ACL that its folder passes on. The file holds one
+// line break, because some FUSE clients send an empty file to their server only after it is closed, which would race its rename.
+func (f folder) createBlank(name string) error {
 	parent, err := f.makeFolder(path.Dir(name))
 	if err != nil {
 		return err
@@ -157,12 +158,13 @@ func (f folder) createEmpty(name string) error {
 	if err != nil {
 		return err
 	}
-	err = created.Close()
+	_, err = created.WriteString("\n")
+	err = cmp.Or(err, created.Close())
 	f.inherit(name, parent, mask)
 	return err
 }
 
-// fill writes content to an empty file that exists.
+// fill replaces the content of a file that exists.
 func (f folder) fill(name string, content *io.SectionReader) error {
 	opened, err := f.OpenFile(name, os.O_WRONLY|os.O_TRUNC, 0)
 	if err != nil {
@@ -196,7 +198,7 @@ func (f folder) create(ctx context.Context, name string, content []byte) error {
 	}
 	temporary := path.Join(temporaryFolder, path.Base(name)+"-"+rand.Text())
 	err := inOrder(
-		func() error { return f.createEmpty(temporary) },
+		func() error { return f.createBlank(temporary) },
 		func() error { return f.fill(temporary, contentOf(content)) },
 		func() error { return f.move(ctx, temporary, name) },
 	)

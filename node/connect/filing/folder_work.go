@@ -29,7 +29,7 @@ type folderWork struct {
 
 func (f folder) work(id doc.ID, term uint64) workArea { return folderWork{f, id, term} }
 
-// placeholderName returns the path under which the file name of a document is created, while it is still empty.
+// placeholderName returns the path under which the file name of a document is created, while it is still blank.
 func placeholderName(id doc.ID, name string) string {
 	return path.Join(path.Dir(name), ledgerFolder+"-"+string(id))
 }
@@ -77,7 +77,7 @@ func (w folderWork) prepare() error {
 func (w folderWork) stage(ctx context.Context, u upload) error {
 	placeholder, staged := placeholderName(w.id, u.Name), w.own(stagedPrefix+u.Checksum)
 	err := inOrder(
-		func() error { return w.createEmpty(placeholder) },
+		func() error { return w.createBlank(placeholder) },
 		func() error { return w.move(ctx, placeholder, staged) },
 		func() error { return w.fill(staged, u.content) },
 	)
