@@ -50,7 +50,8 @@ func newFormSite(t *testing.T) formSite {
 	_, _, supplier := s.navigate(s.anna, "/suppliers", "/suppliers", url.Values{"name": {"Nordlicht AG"}})
 	done := s.finish(testInvoice{number: "F-1"})
 	review := s.upload("F-2.pdf", testInvoice{number: "F-2", net: 9000}.pdf())
-	duplicate := s.uploadWaiting(testInvoice{number: "F-1", heading: "Invoice (reprint)"}, doc.ReasonDuplicate)
+	s.finish(testInvoice{number: "F-0", net: 200}) // its copy withdraws it
+	duplicate := s.uploadWaiting(testInvoice{number: "F-0", net: 200, heading: "Invoice (reprint)"}, doc.ReasonDuplicate)
 	account := s.uploadWaiting(testInvoice{number: "F-3", net: 300, iban: germanIBAN(9)}, doc.ReasonNewAccount)
 	pages := s.upload("F-4.pdf", pdfOfPages(testInvoice{number: "F-4", net: 400}.page(), termsPage))
 	s.addScanner()
