@@ -21,7 +21,7 @@ import (
 // batchSweepInterval is how often the leader looks for export files that contain erased documents.
 const batchSweepInterval = 10 * time.Minute
 
-// openBatches creates the services for export templates and numbered batches, and starts the periodic sweep.
+// openBatches creates the services for export templates and numbered batches.
 func (n *Node) openBatches() {
 	n.templates = templates.New(templates.Config{
 		State: n.members.State(), Types: n.types, Documents: n.exportSource(), MasterData: n.masterData, Payments: n.payments(),
@@ -37,6 +37,10 @@ func (n *Node) openBatches() {
 		Documents: export.IndexedSource{Source: n.exportSource(), Index: n.record},
 		CatchUp:   n.catchUpWithSuppliers,
 	})
+}
+
+// startBatchSweep starts the periodic sweep of the batches. It reads documents as exports do, and so needs the suppliers.
+func (n *Node) startBatchSweep() {
 	sweeper := background.New()
 	sweeper.Every(batchSweepInterval, func(ctx context.Context) {
 		ctx, done, isLeader := n.members.LeaderContext(ctx)

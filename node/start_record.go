@@ -86,7 +86,11 @@ func (n *Node) startRecord(context.Context) error {
 	n.openBatches()
 	n.openLists()
 	n.openConnectors()
-	return n.openSuppliers()
+	if err := n.openSuppliers(); err != nil {
+		return err
+	}
+	n.startBatchSweep()
+	return nil
 }
 
 // RecordsDecoded returns the number of full records that the node has read from its index since it started.
