@@ -93,7 +93,9 @@ func (e typeEditor) checkUnsavedRules() {
 	pressEnter := func() {
 		e.do("type", chromedp.SendKeys(chromedp.CSS(message), "Really: "))
 		e.until("the change is marked", `!document.querySelector('[data-unsaved-notice]').hidden && !document.querySelector('[data-saved-notice]')`)
+		eval[bool](e.tab, `window.isOldPage = true`)
 		e.do("press Enter", chromedp.SendKeys(chromedp.CSS(message), "\r"))
+		e.until("the next page is shown", `!window.isOldPage && document.querySelector('[data-started]')`)
 	}
 	for _, change := range []func(){pressEnter, func() { e.submitForm(`[name=remove][value="1"]`) }} {
 		change()
