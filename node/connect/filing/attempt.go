@@ -62,7 +62,7 @@ func (v *visit) noteStrays() {
 	switch e.Phase {
 	case staging:
 		if files = e.claimFiles(v.record.ID); v.work.isExact() {
-			files = append(files, file{placeholderName(v.record.ID, e.Staging), digest(nil)})
+			files = append(files, file{placeholderName(v.record.ID, e.Staging), digest([]byte(blankContent))})
 		}
 	case publishing:
 		files = e.files()

@@ -168,7 +168,7 @@ func (f *fixture) collect() map[string]string {
 		f.must(os.Remove(filepath.Join(f.dir, name)))
 		_ = os.Remove(filepath.Dir(filepath.Join(f.dir, name))) // only if it is empty
 	}
-	maps.DeleteFunc(found, func(name, content string) bool { return content == "" }) // folders, and the placeholder of a file
+	maps.DeleteFunc(found, func(name, content string) bool { return content == "" || content == blankContent }) // folders, and the placeholder of a file
 	return found
 }
 

@@ -143,8 +143,11 @@ func (f folder) inherit(name string, parent fs.FileInfo, mask fs.FileMode) {
 	}
 }
 
-// createBlank creates a file, or replaces it, with the group, permissions and ACL that its folder passes on. The file holds one
-// line break, because some FUSE clients send an empty file to their server only after it is closed, which would race its rename.
+// blankContent is the content of a file until it is filled. Some FUSE clients send an empty file to their server only after
+// it is closed, which would race its rename.
+const blankContent = "\n"
+
+// createBlank creates a file, or replaces it, with the group, permissions and ACL that its folder passes on.
 func (f folder) createBlank(name string) error {
 	parent, err := f.makeFolder(path.Dir(name))
 	if err != nil {
@@ -158,7 +161,7 @@ func (f folder) createBlank(name string) error {
 	if err != nil {
 		return err
 	}
-	_, err = created.WriteString("\n")
+	_, err = created.WriteString(blankContent)
 	err = cmp.Or(err, created.Close())
 	f.inherit(name, parent, mask)
 	return err
