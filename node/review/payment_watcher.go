@@ -57,7 +57,8 @@ func (w *PaymentWatcher) Run(ctx context.Context) {
 		}
 		err := w.update(ctx, id)
 		code := doc.CodeOf(err)
-		if err != nil && code != doc.NotFound && code != doc.Conflict && code != doc.Unavailable && ctx.Err() == nil {
+		isExpected := code == doc.NotFound || code == doc.Conflict || code == doc.Unavailable
+		if err != nil && !isExpected && ctx.Err() == nil {
 			w.Logger.Warn("cannot decide about an invoice again; retrying", "id", id, "error", err)
 		}
 		return err == nil || code == doc.NotFound

@@ -115,7 +115,8 @@ func listWording(w *doc.Wording) (keys []string) {
 // changesPaymentOf reports whether the copy w says something that its original r does not, and that may change the payment.
 // Any unread word or mark may.
 func (w *waitingDocument) changesPaymentOf(r doc.Record) bool {
-	return w.hasUnreadEmail || w.cancels(r) || w.isPaid && !suggestsPayment(r.Result) || w.addsWordingTo(r.Result.Wording)
+	addsPayment := w.isPaid && !suggestsPayment(r.Result)
+	return w.hasUnreadEmail || w.cancels(r) || addsPayment || w.addsWordingTo(r.Result.Wording)
 }
 
 // cancels reports whether the copy w is cancelled, and its original r is not.
